@@ -79,6 +79,11 @@ final class UpgradeCommand implements Callable<Integer> {
           "Upgrades only the worker nodes. The control plane nodes must have the version.")
   private boolean workersOnly;
 
+  @Option(
+      names = "--revert-settings",
+      description = "Upgrades although flags, volumes or other settings in the manifests are lost.")
+  private boolean revertSettings;
+
   @Option(names = "--yes", description = "Runs the steps.")
   private boolean yes;
 
@@ -144,6 +149,9 @@ final class UpgradeCommand implements Callable<Integer> {
       }
       Scenario scenario = fresh(operated, steps, wanted);
       if (yes) {
+        if (!revertSettings && !workersOnly) {
+          operated.requireSettingsKept();
+        }
         return carryOut(runs(backend).fresh(scenario, Optional.empty(), below()));
       }
       new DryRun(RunFactory.plan(scenario, backend, new Seed(0)), below(), output).print();

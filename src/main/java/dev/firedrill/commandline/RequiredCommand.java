@@ -95,4 +95,10 @@ public final class RequiredCommand {
   public static Command link(String target, String link) {
     return Command.of("ln", "-sfn", target, link);
   }
+
+  /** Writes a file that only root can read, and creates its folder. */
+  public static void writePrivate(NodeShell shell, String path, byte[] content) {
+    run(shell, makeFolder(path.substring(0, path.lastIndexOf('/') + 1)));
+    shell.write(path, content, "0600");
+  }
 }

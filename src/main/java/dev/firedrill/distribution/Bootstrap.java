@@ -6,6 +6,8 @@ import dev.firedrill.model.Topology;
 import dev.firedrill.model.Version;
 import dev.firedrill.ports.NodeShell;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Creates clusters and adds machines to them. */
@@ -26,9 +28,17 @@ public interface Bootstrap {
 
   /**
    * Creates a control plane node from restored files. It keeps the CAs and the etcd data on the
-   * machine, also after an interrupted attempt. Everything else is as in a new cluster.
+   * machine, also after an interrupted attempt.
+   *
+   * @param configuration the files of this node in the backup, with its flags and volumes; can be
+   *     empty
    */
-  void rebuild(NodeShell node, Machine machine, Topology topology, Version version);
+  void rebuild(
+      NodeShell node,
+      Machine machine,
+      Topology topology,
+      Version version,
+      Map<String, byte[]> configuration);
 
   /** Creates a new ticket on a control plane node, for the join of one machine. */
   JoinTicket issueTicket(NodeShell controlPlane, NodeRole role);
@@ -45,5 +55,13 @@ public interface Bootstrap {
   /** What an earlier machine with this node name left that prevents the join; empty if nothing. */
   default Optional<String> nameConflict(NodeShell node, KubernetesClient client) {
     return Optional.empty();
+  }
+
+  /**
+   * The files that the flags of a control plane node name. A control plane node needs them before
+   * it joins.
+   */
+  default List<String> namedFiles(NodeShell controlPlane) {
+    return List.of();
   }
 }

@@ -127,4 +127,9 @@ public interface Upgrade {
   default List<String> replacedKubeletSettings(NodeShell node, KubernetesClient client) {
     return List.of();
   }
+
+  /** The folders of a machine that need free space during an upgrade. */
+  default List<String> growingFolders(NodeShell machine) {
+    return List.of("/var/lib");
+  }
 }

@@ -11,6 +11,7 @@ import dev.firedrill.model.Version;
 import dev.firedrill.ports.NodeShell;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -56,7 +57,12 @@ final class K3sBootstrap implements Bootstrap {
   }
 
   @Override
-  public void rebuild(NodeShell node, Machine machine, Topology topology, Version version) {
+  public void rebuild(
+      NodeShell node,
+      Machine machine,
+      Topology topology,
+      Version version,
+      Map<String, byte[]> saved) {
     requireRelease(node, version);
     keepToken(node);
     configure(node, K3sConfiguration.rebuilt(topology, machine));

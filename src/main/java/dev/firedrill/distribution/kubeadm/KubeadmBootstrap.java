@@ -18,6 +18,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -67,7 +68,12 @@ final class KubeadmBootstrap implements Bootstrap {
   }
 
   @Override
-  public void rebuild(NodeShell node, Machine machine, Topology topology, Version version) {
+  public void rebuild(
+      NodeShell node,
+      Machine machine,
+      Topology topology,
+      Version version,
+      Map<String, byte[]> saved) {
     Optional<String> encryption =
         Optional.of(new KubeadmEncryption().file(node))
             .filter(file -> RequiredCommand.exists(node, file));
@@ -75,7 +81,12 @@ final class KubeadmBootstrap implements Bootstrap {
       RequiredCommand.run(node, Kubeadm.resetKeepingState(NOWHERE));
     }
     KubeadmConfiguration configuration = KubeadmConfiguration.of(node);
-    init(node, key -> configuration.initAround(topology, machine, version, key, encryption));
+    SavedSettings settings = new SavedSettings(saved, machine);
+    settings.writeFiles(node);
+    init(
+        node,
+        key ->
+            settings.addTo(configuration.initAround(topology, machine, version, key, encryption)));
   }
 
   private static void init(NodeShell shell, UnaryOperator<String> configuration) {
@@ -176,5 +187,13 @@ final class KubeadmBootstrap implements Bootstrap {
     } catch (CertificateException e) {
       throw new IllegalStateException("the CA of the cluster is not a certificate", e);
     }
+  }
+
+  @Override
+  public List<String> namedFiles(NodeShell controlPlane) {
+    return SavedSettings.PROGRAMS.stream()
+        .flatMap(program -> StaticPod.find(controlPlane, program).stream())
+        .flatMap(ManualFlags::files)
+        .toList();
   }
 }

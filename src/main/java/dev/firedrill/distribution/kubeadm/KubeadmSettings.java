@@ -97,9 +97,14 @@ final class KubeadmSettings {
     String file = KubeadmFiles.KUBELET_CONFIGURATION;
     Optional<JsonNode> shared =
         data(client, "kubelet-config", "kubelet").map(yaml -> parse("kubelet", SHARED, yaml));
+    List<String> dropIns =
+        kubelet(node).stream()
+            .filter(settings -> settings.place().contains(".conf on node "))
+            .flatMap(settings -> settings.values().keySet().stream())
+            .toList();
     return text(node, file).stream()
         .flatMap(yaml -> parse("kubelet", place(node, file), yaml).properties().stream())
-        .filter(each -> !OF_EACH_NODE.contains(each.getKey()))
+        .filter(each -> !OF_EACH_NODE.contains(each.getKey()) && !dropIns.contains(each.getKey()))
         .filter(
             each ->
                 shared

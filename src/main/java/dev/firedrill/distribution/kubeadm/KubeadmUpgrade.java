@@ -218,4 +218,14 @@ final class KubeadmUpgrade implements Upgrade {
   public List<String> replacedKubeletSettings(NodeShell node, KubernetesClient client) {
     return KubeadmSettings.onlyOn(node, client);
   }
+
+  @Override
+  public List<String> growingFolders(NodeShell machine) {
+    List<String> folders = new ArrayList<>(Upgrade.super.growingFolders(machine));
+    NodeFiles.on(machine)
+        .path(NodeFiles.ETCD, "data-dir")
+        .filter(data -> !data.equals(NodeFiles.DEFAULT_DATA))
+        .ifPresent(folders::add);
+    return folders;
+  }
 }

@@ -2,11 +2,13 @@ package dev.firedrill.distribution.kubeadm;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.firedrill.distribution.UpgradeConflict;
 import dev.firedrill.ports.NodeShell;
 import dev.firedrill.release.ComponentSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
+import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
@@ -156,5 +158,27 @@ final class ManualFields {
                 KEPT,
                 "the upgrade reverts " + String.join(", ", fields),
                 Optional.of("save these settings, and apply them again after the upgrade")));
+  }
+
+  /** The volumes of a manifest, without kubeadm's own, in the form of {@code extraVolumes}. */
+  static List<ObjectNode> volumes(StaticPod pod) {
+    List<ObjectNode> found = new ArrayList<>();
+    for (VolumeMount mount : pod.container().getVolumeMounts()) {
+      for (Volume volume : pod.pod().getSpec().getVolumes()) {
+        if (volume.getName().equals(mount.getName())
+            && volume.getHostPath() != null
+            && !mount.getName().matches(OWN_VOLUMES)) {
+          String type = Objects.requireNonNullElse(volume.getHostPath().getType(), "");
+          found.add(
+              JSON.createObjectNode()
+                  .put("name", mount.getName())
+                  .put("hostPath", volume.getHostPath().getPath())
+                  .put("mountPath", mount.getMountPath())
+                  .put("readOnly", Boolean.TRUE.equals(mount.getReadOnly()))
+                  .put("pathType", type.equals("Directory") ? "DirectoryOrCreate" : type));
+        }
+      }
+    }
+    return found;
   }
 }

@@ -136,11 +136,14 @@ final class ManualFlags {
    * configuration.
    */
   static Stream<String> files(StaticPod pod) {
-    return manual(pod.flags(), DEFAULTS.getOrDefault(pod.container().getName(), Map.of()))
-        .entrySet()
-        .stream()
+    return of(pod).entrySet().stream()
         .filter(
             flag -> flag.getKey().matches("(.*-)?(file|config)") && flag.getValue().startsWith("/"))
         .map(flag -> pod.onNode(flag.getValue()));
+  }
+
+  /** The flags of a manifest, without kubeadm's own. */
+  static Map<String, String> of(StaticPod pod) {
+    return manual(pod.flags(), DEFAULTS.getOrDefault(pod.container().getName(), Map.of()));
   }
 }

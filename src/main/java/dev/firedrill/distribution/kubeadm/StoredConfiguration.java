@@ -27,6 +27,7 @@ final class StoredConfiguration {
       YAMLMapper.builder()
           .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
           .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
+          .enable(YAMLGenerator.Feature.ALWAYS_QUOTE_NUMBERS_AS_STRINGS)
           .build();
 
   private static final Map<String, String> PROGRAMS =
@@ -104,13 +105,25 @@ final class StoredConfiguration {
 
   /** Adds an argument of the API server, or changes it. */
   StoredConfiguration withApiServerArgument(String name, String value) {
-    ObjectNode apiServer = document.withObject("/apiServer");
-    JsonNode arguments = apiServer.path("extraArgs");
+    return withArgument("kube-apiserver", name, value);
+  }
+
+  /** Adds an item of {@code extraVolumes}, or replaces the one with this name. */
+  StoredConfiguration withVolume(String program, ObjectNode volume) {
+    ArrayNode volumes = document.withArray(PROGRAMS.get(program) + "/extraVolumes");
+    volumes.removeIf(each -> each.path("name").equals(volume.path("name")));
+    volumes.add(volume);
+    return this;
+  }
+
+  StoredConfiguration withArgument(String program, String name, String value) {
+    ObjectNode component = document.withObject(PROGRAMS.get(program));
+    JsonNode arguments = component.path("extraArgs");
     if (arguments.isMissingNode()) {
       arguments =
           KubeadmConfiguration.hasMaps(document.path("apiVersion").asText())
-              ? apiServer.putObject("extraArgs")
-              : apiServer.putArray("extraArgs");
+              ? component.putObject("extraArgs")
+              : component.putArray("extraArgs");
     }
     if (arguments instanceof ArrayNode list) {
       list.removeIf(each -> each.path("name").asText().equals(name));

@@ -1,6 +1,7 @@
 package dev.firedrill.operations.cluster;
 
 import dev.firedrill.commandline.CommandFailed;
+import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.distribution.Bootstrap;
 import dev.firedrill.distribution.JoinTicket;
 import dev.firedrill.model.Machine;
@@ -19,6 +20,8 @@ import dev.firedrill.wait.Poll;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Joins control plane nodes and worker nodes. */
 final class NodeJoin {
@@ -52,7 +55,7 @@ final class NodeJoin {
     }
     JoinTicket ticket =
         bootstrap.issueTicket(context.shell(WorkingControlPlane.of(context)), machine.role());
-    copyEncryption(context, machine);
+    copyFiles(context, machine);
     try {
       bootstrap.join(shell, machine, topology, ticket);
     } catch (CommandFailed refused) {
@@ -91,15 +94,21 @@ final class NodeJoin {
     return members.unhealthy(members.all());
   }
 
-  /** Copies the encryption configuration, without which the new API server would not start. */
-  private static void copyEncryption(OperationContext context, Machine machine) {
-    NodeShell first = context.shell(WorkingControlPlane.of(context));
+  /**
+   * Copies the encryption configuration, the audit policy and other files without which the new API
+   * server would not start.
+   */
+  private static void copyFiles(OperationContext context, Machine machine) {
     if (machine.role() == NodeRole.CONTROL_PLANE) {
-      context
-          .distribution()
-          .encryption()
-          .named(first)
-          .ifPresent(file -> context.shell(machine.name()).write(file, first.read(file), "0600"));
+      NodeShell first = context.shell(WorkingControlPlane.of(context));
+      Set<String> files = new TreeSet<>(context.distribution().bootstrap().namedFiles(first));
+      context.distribution().encryption().named(first).ifPresent(files::add);
+      for (String file : files) {
+        RequiredCommand.readIfPresent(first, file)
+            .ifPresent(
+                content ->
+                    RequiredCommand.writePrivate(context.shell(machine.name()), file, content));
+      }
     }
   }
 

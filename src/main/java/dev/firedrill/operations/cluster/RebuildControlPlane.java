@@ -6,6 +6,7 @@ import dev.firedrill.model.NodeName;
 import dev.firedrill.model.Topology;
 import dev.firedrill.model.Version;
 import dev.firedrill.operations.backup.MachinePki;
+import dev.firedrill.operations.backup.StoredConfiguration;
 import dev.firedrill.operations.core.Operation;
 import dev.firedrill.operations.core.OperationContext;
 import dev.firedrill.operations.core.OperationFailed;
@@ -14,6 +15,7 @@ import dev.firedrill.ports.NodeShell;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -54,7 +56,16 @@ public record RebuildControlPlane(NodeName name, Version version) implements Ope
       requireIdentity(context, shell);
       ExternalEtcdAccess.give(context, shell);
       Topology topology = context.cluster().topology();
-      bootstrap.rebuild(shell, topology.machine(name), topology, version);
+      bootstrap.rebuild(
+          shell,
+          topology.machine(name),
+          topology,
+          version,
+          context
+              .backups()
+              .manifest()
+              .map(set -> StoredConfiguration.of(context, set, name))
+              .orElse(Map.of()));
     }
     KubernetesClient client = context.cluster().kubernetes().client();
     context.await(KubeletLease.renewing(client, name), LIMIT);

@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Waits for the DaemonSets of the system, for example kube-proxy. The upgrade of the last control
- * plane node changes them, and their pods are then replaced node by node. If a controller manager
- * or scheduler restarts in between, a node has no kube-proxy until there is a new leader.
+ * Waits for the essential DaemonSets of the system, for example kube-proxy. The upgrade of the last
+ * control plane node changes them, and their pods are then replaced node by node. If a controller
+ * manager or scheduler restarts in between, a node has no kube-proxy until there is a new leader.
  */
 public final class SystemDaemonSets {
 
@@ -32,6 +32,10 @@ public final class SystemDaemonSets {
                       name ->
                           client.apps().daemonSets().inNamespace(name).list().getItems().stream())
                   .filter(set -> !RolloutStatus.isOnDelete(set))
+                  .filter(
+                      set ->
+                          SystemPods.isEssential(
+                              set.getMetadata(), set.getSpec().getTemplate().getSpec()))
                   .map(RolloutStatus::of)
                   .filter(set -> !set.isComplete())
                   .toList();

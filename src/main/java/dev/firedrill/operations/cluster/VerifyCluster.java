@@ -13,6 +13,7 @@ import dev.firedrill.operations.core.Operation;
 import dev.firedrill.operations.core.OperationContext;
 import dev.firedrill.operations.etcd.EtcdHashes;
 import dev.firedrill.operations.etcd.EtcdMembers;
+import dev.firedrill.operations.node.FailingPods;
 import dev.firedrill.release.Releases;
 import dev.firedrill.wait.WaitTimeout;
 import io.fabric8.kubernetes.api.model.Node;
@@ -77,7 +78,8 @@ public record VerifyCluster(Version to, Version kubelets, Version workers) imple
   private static void systemPods(OperationContext context, Checks checks, KubernetesClient client) {
     String object = "the pods of " + SystemPods.NAMESPACES;
     try {
-      int ready = context.await(SystemPods.ready(client), SystemPods.LIMIT);
+      int ready =
+          context.await(SystemPods.ready(client, FailingPods.recorded(context)), SystemPods.LIMIT);
       checks.check("pods ready", object, true, "all ready", ready + " ready");
     } catch (WaitTimeout waited) {
       checks.check("pods ready", object, false, "all ready", waited.getMessage());

@@ -48,7 +48,7 @@ public final class FailingPods {
   }
 
   /** Returns a test for the recorded pods; it accepts none if no preflight ran. */
-  static Predicate<Pod> recorded(OperationContext context) {
+  public static Predicate<Pod> recorded(OperationContext context) {
     Path file = context.runFolder().resolve(FILE);
     try {
       List<String> names = Files.exists(file) ? Files.readAllLines(file) : List.of();

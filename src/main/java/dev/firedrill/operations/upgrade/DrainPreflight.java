@@ -135,11 +135,11 @@ final class DrainPreflight {
     return quantity == null ? BigDecimal.ZERO : quantity.getNumericalAmount();
   }
 
-  /** Other checks wait for the pods of the system. */
+  /** Other checks wait for the essential pods. */
   private void unready(List<Pod> pods) {
     List<Pod> own =
         pods.stream()
-            .filter(pod -> !SystemPods.NAMESPACES.contains(pod.getMetadata().getNamespace()))
+            .filter(pod -> !SystemPods.isEssential(pod.getMetadata(), pod.getSpec()))
             .toList();
     FailingPods.record(context, own);
     List<String> unready =

@@ -44,7 +44,11 @@ final class NodePreflight {
         inService(machine);
       }
       certificates(machine);
-      disk(machine);
+      context
+          .distribution()
+          .upgrade()
+          .growingFolders(context.shell(machine.name()))
+          .forEach(folder -> disk(machine, folder));
     }
     addOns();
   }
@@ -59,7 +63,7 @@ final class NodePreflight {
     } catch (WaitTimeout e) {
       observed =
           e.getMessage()
-              + ". The upgrade waits for all pods of these namespaces: repair the DaemonSet, or remove it for the upgrade";
+              + ". The upgrade waits for kube-proxy, the pod network and pods with the priority system-node-critical: repair the DaemonSet, or remove it for the upgrade";
     }
     checks.check(
         "network and other add-ons",
@@ -97,16 +101,16 @@ final class NodePreflight {
     }
   }
 
-  private void disk(Machine machine) {
+  private void disk(Machine machine, String folder) {
     CommandResult result =
         context
             .shell(machine.name())
-            .run(Command.of("df", "--block-size=1", "--output=avail", "/var/lib"));
+            .run(Command.of("df", "--block-size=1", "--output=avail", folder));
     String[] lines = result.stdout().strip().split("\\s+");
     long available = result.succeeded() ? Long.parseLong(lines[lines.length - 1]) : 0;
     checks.check(
         "disk space",
-        "/var/lib on node " + machine.name(),
+        folder + " on node " + machine.name(),
         available >= DISK_BYTES,
         DISK_BYTES + " bytes free",
         available + " bytes free");

@@ -6,6 +6,7 @@ import dev.firedrill.backend.ssh.SshCluster;
 import dev.firedrill.backup.BackupSet;
 import dev.firedrill.commandline.UnexpectedContent;
 import dev.firedrill.distribution.Distribution;
+import dev.firedrill.distribution.Upgrade;
 import dev.firedrill.distribution.kubeadm.PackagedReleases;
 import dev.firedrill.model.ClusterInventory;
 import dev.firedrill.model.Component;
@@ -16,15 +17,19 @@ import dev.firedrill.model.Version;
 import dev.firedrill.operations.core.Attempt;
 import dev.firedrill.operations.core.OperationContext;
 import dev.firedrill.ports.FileNotAccessible;
+import dev.firedrill.ports.NodeShell;
 import dev.firedrill.ports.NodeUnreachable;
 import dev.firedrill.release.Releases;
 import dev.firedrill.run.CommandRefused;
 import dev.firedrill.run.ExitCode;
 import dev.firedrill.run.ScratchRun;
 import dev.firedrill.scenario.InventoryFile;
+import dev.firedrill.verdict.Outcome;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
@@ -205,6 +210,35 @@ public record InventoryCluster(SshCluster cluster, Distribution distribution)
         throw e;
       }
       return datastore(cluster, distribution, nodes.subList(1, nodes.size()));
+    }
+  }
+
+  /**
+   * Compares the manifests with what an upgrade writes.
+   *
+   * @throws CommandRefused with each setting that the upgrade would revert
+   */
+  public void requireSettingsKept() {
+    Upgrade upgrade = distribution().upgrade();
+    KubernetesClient client = cluster().kubernetes().client();
+    List<String> lost = new ArrayList<>();
+    for (NodeName node : cluster().topology().controlPlanes()) {
+      NodeShell shell = cluster().shell(node);
+      upgrade
+          .replacedFlags(shell, client)
+          .forEach(flag -> lost.add("on %s, the upgrade %s".formatted(node, flag)));
+      upgrade
+          .replacedFields(shell, client)
+          .forEach(
+              field ->
+                  lost.add("in %s on %s, %s".formatted(field.object(), node, field.observed())));
+    }
+    if (!lost.isEmpty()) {
+      throw new CommandRefused(
+          List.of(
+              String.join("; ", lost)
+                  + ". Next: keep these settings as preflight advises, or add --revert-settings"),
+          Outcome.FAIL.exitCode());
     }
   }
 }

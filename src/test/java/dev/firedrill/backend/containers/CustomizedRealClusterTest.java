@@ -134,7 +134,7 @@ class CustomizedRealClusterTest {
     assertThat(firedrill("verify-backup", "--inventory", inventory, "--backup-store", store))
         .contains("no backup");
     assertThat(firedrill("preflight", "--inventory", inventory, "--to", TestEngine.NEW.toString()))
-        .contains("2 members; they tolerate the loss of 0", "1 of 75 checks failed")
+        .contains("2 members; they tolerate the loss of 0", "1 of 77 checks failed")
         .contains("FAIL  release available of release " + TestEngine.NEW);
     for (NodeName node : List.of(FIRST, SECOND)) {
       assertThat(

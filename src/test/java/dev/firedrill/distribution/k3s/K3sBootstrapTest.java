@@ -12,6 +12,7 @@ import dev.firedrill.model.Version;
 import dev.firedrill.testing.ScriptedShell;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class K3sBootstrapTest {
@@ -107,7 +108,7 @@ class K3sBootstrapTest {
     assertThatThrownBy(() -> bootstrap.initialise(shell, HA, wanted))
         .hasMessageContaining("v1.29.4+k3s1")
         .hasMessageContaining("v1.30.3+k3s1");
-    assertThatThrownBy(() -> bootstrap.rebuild(shell, HA.machines().get(0), HA, wanted))
+    assertThatThrownBy(() -> bootstrap.rebuild(shell, HA.machines().get(0), HA, wanted, Map.of()))
         .hasMessageContaining("nothing was changed");
     assertThat(shell.has(CONFIG)).isFalse();
     assertThat(shell.lines()).noneMatch(line -> line.matches("systemctl (?!is-enabled|show).*"));

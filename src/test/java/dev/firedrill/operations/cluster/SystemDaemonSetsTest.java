@@ -81,4 +81,11 @@ class SystemDaemonSetsTest {
         .endStatus()
         .build();
   }
+
+  @Test
+  void a_crashing_log_agent_does_not_stop_an_upgrade() {
+    proxy = set(2, 2, 5, 5, 0);
+    proxy.getMetadata().setName("log-agent");
+    assertThat(rolledOut.look().get()).isInstanceOf(Poll.Done.class);
+  }
 }

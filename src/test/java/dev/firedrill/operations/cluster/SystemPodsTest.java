@@ -29,7 +29,7 @@ class SystemPodsTest {
   }
 
   private Poll<Integer> look() {
-    return SystemPods.ready(api.client()).look().get();
+    return SystemPods.ready(api.client(), pod -> false).look().get();
   }
 
   @Test
