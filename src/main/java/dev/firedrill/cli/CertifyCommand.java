@@ -1,5 +1,6 @@
 package dev.firedrill.cli;
 
+import dev.firedrill.cli.options.EngineOptions;
 import dev.firedrill.cli.options.Output;
 import dev.firedrill.cli.options.RunOptions;
 import dev.firedrill.model.RecoveryObjective;
@@ -9,6 +10,7 @@ import dev.firedrill.report.certification.CertificationMatrix;
 import dev.firedrill.report.folder.Digests;
 import dev.firedrill.run.Backend;
 import dev.firedrill.run.CommandRefused;
+import dev.firedrill.run.EngineRuns;
 import dev.firedrill.run.ObjectiveRuns;
 import dev.firedrill.run.ObjectiveScenarios;
 import dev.firedrill.run.ProjectFiles;
@@ -51,6 +53,7 @@ final class CertifyCommand implements Callable<Integer> {
 
   @Mixin private BackupOptions backups = new BackupOptions();
 
+  @Mixin private EngineOptions engines = new EngineOptions();
   private Consumer<Path> signer = folder -> {};
 
   @Option(
@@ -79,6 +82,10 @@ final class CertifyCommand implements Callable<Integer> {
     backups.location().check();
     signer = options.signer();
     Path below = options.reports(home);
+    Optional<EngineRuns> remote = engines.runs(stop, output::progress);
+    if (remote.isPresent()) {
+      return spread(remote.get(), resume == null ? begin(below) : unfinished(below, resume));
+    }
     return resume == null
         ? startNew(options.backends(backends), below)
         : resumed(below, unfinished(below, resume));
@@ -164,8 +171,43 @@ final class CertifyCommand implements Callable<Integer> {
       soFar =
           others.with(drills.run(others.of(each.backend().name()), each.scenarios(), mayBeBegun));
     }
+    return finish(soFar, folder);
+  }
+
+  /** The engines check what their runs need, so this computer needs no images. */
+  private Path begin(Path below) {
+    List<Backend> chosen = options.backends(backends);
+    List<RecoveryObjective> objectives = objectives();
+    WritableFolder.require("--reports", below);
+    Instant now = chosen.get(0).clock().now();
+    Seed seed = options.seed().orElseGet(() -> new Seed(now.getEpochSecond()));
+    Path folder = Certification.folder(below, now, seed);
+    List<Certification> each =
+        chosen.stream()
+            .map(
+                one ->
+                    new Certification(
+                        one.name(), one.simulated(), seed, now, objectives, List.of()))
+            .toList();
+    new CertificationMatrix(seed, now, objectives, each, List.of()).write(folder);
+    return folder;
+  }
+
+  private int spread(EngineRuns runs, Path folder) {
+    stop.enable();
+    CertificationMatrix soFar = CertificationMatrix.read(folder);
+    for (Certification each : soFar.certifications()) {
+      CertificationMatrix others = soFar;
+      soFar = others.with(runs.run(each, folder, signer, more -> others.with(more).write(folder)));
+    }
+    return finish(soFar, folder);
+  }
+
+  private int finish(CertificationMatrix soFar, Path folder) {
     if (!soFar.isComplete()) {
-      output.progress("stopped on request; --resume continues the certification");
+      output.progress(
+          (stop.requested() ? "stopped on request" : "no engine is left")
+              + "; --resume continues the certification");
     }
     Digests.write(folder);
     signer.accept(folder);

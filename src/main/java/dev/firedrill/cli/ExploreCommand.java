@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -212,7 +213,15 @@ final class ExploreCommand implements Callable<Integer> {
    */
   private List<SeedTrace> fromJob(Scenario ready, Backend backend, SeedRange range) {
     List<SeedTrace> results =
-        new ArrayList<>(job.run(ready, faults, range, stop, output::progress));
+        new ArrayList<>(
+            job.run(
+                ready,
+                List.of("explore", "--seeds=" + range, "--faults=" + faults),
+                range.size(),
+                SeedTrace::in,
+                stop,
+                output::progress));
+    results.sort(Comparator.comparingLong(SeedTrace::seed));
     if (!results.isEmpty()) {
       SeedTrace first = results.get(0);
       if (!first.equals(

@@ -1,5 +1,6 @@
 package dev.firedrill.cli;
 
+import dev.firedrill.cli.options.JobOptions;
 import dev.firedrill.cli.options.Output;
 import dev.firedrill.explore.EditResult;
 import dev.firedrill.explore.EditedRunbooks;
@@ -20,6 +21,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -43,6 +46,7 @@ final class MutateCommand implements Callable<Integer> {
   private final StopSignal stop;
 
   @Mixin private Output output = new Output();
+  @Mixin private JobOptions job = new JobOptions();
 
   @Parameters(
       paramLabel = "SCENARIO",
@@ -72,10 +76,43 @@ final class MutateCommand implements Callable<Integer> {
     if (!ready.expected().pass()) {
       throw new CommandRefused(List.of(scenario + ": expected a scenario that must pass"));
     }
-    stop.enable();
     EditedRunbooks runbooks = new EditedRunbooks(ready, chosen, stop);
-    Progress progress = new Progress(runbooks.size(), chosen.clock(), output::progress);
-    return output.end(new Mutations(ready.name(), runbooks.size(), runbooks.run(progress::ended)));
+    if (job.part().isPresent()) {
+      runbooks.run(job.part().get(), result -> {}).forEach(each -> output.line(each.line()));
+      return ExitCode.OK;
+    }
+    stop.enable();
+    Map<Integer, EditResult> results = fromJob(ready, runbooks);
+    if (results.isEmpty() || results.size() < runbooks.size()) {
+      Progress progress =
+          new Progress(runbooks.size() - results.size(), chosen.clock(), output::progress);
+      runbooks
+          .run(number -> !results.containsKey((int) number), progress::ended)
+          .forEach(each -> results.put(each.number(), each.result()));
+    }
+    return output.end(new Mutations(ready.name(), runbooks.size(), List.copyOf(results.values())));
+  }
+
+  /** One run is repeated here, to notice an image of another build. */
+  private Map<Integer, EditResult> fromJob(Scenario ready, EditedRunbooks runbooks) {
+    List<EditResult.Numbered> all =
+        job.run(
+            ready,
+            List.of("mutate", "--backend=" + backend),
+            runbooks.size(),
+            EditResult.Numbered::in,
+            stop,
+            output::progress);
+    if (!all.isEmpty()
+        && !all.containsAll(runbooks.run(number -> number == all.get(0).number(), result -> {}))) {
+      throw new CommandRefused(
+          List.of(
+              "--image: a run has another result in the Job than here. Next: build the image from this version of Firedrill"),
+          ExitCode.INCONCLUSIVE);
+    }
+    Map<Integer, EditResult> results = new TreeMap<>();
+    all.forEach(each -> results.put(each.number(), each.result()));
+    return results;
   }
 
   /** Prints each result, with the number of results and the time that is left. */

@@ -10,6 +10,8 @@ import dev.firedrill.verdict.Outcome;
 import dev.firedrill.verdict.Verdict;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
 
 /** Runs a runbook with one mistake after the other, in the simulator. */
 public final class EditedRunbooks {
@@ -32,14 +34,14 @@ public final class EditedRunbooks {
   }
 
   /**
-   * Runs all of them.
+   * Runs those with the selected positions.
    *
    * @param ended receives each result; called by several threads
    * @return the results in the order of the steps; those of unfinished runs are missing if this was
    *     stopped
    * @throws CommandRefused if the runbook without a mistake does not pass
    */
-  public List<EditResult> run(Consumer<EditResult> ended) {
+  public List<EditResult.Numbered> run(LongPredicate selected, Consumer<EditResult> ended) {
     SeedRuns right = new SeedRuns(scenario, backend);
     History history = right.recorded(SEED, stop);
     Verdict verdict = right.judge(history);
@@ -53,12 +55,14 @@ public final class EditedRunbooks {
                   .formatted(scenario.name(), SeedResult.firstFinding(verdict))));
     }
     FinalState end = FinalState.of(history);
-    return RunbookEdit.all(scenario).parallelStream()
-        .filter(edit -> !stop.requested())
-        .map(edit -> result(edit, end))
+    List<RunbookEdit> edits = RunbookEdit.all(scenario);
+    return IntStream.range(0, edits.size())
+        .parallel()
+        .filter(number -> selected.test(number) && !stop.requested())
+        .mapToObj(number -> new EditResult.Numbered(number, result(edits.get(number), end)))
         // A stopped run has no valid result.
         .filter(result -> !stop.requested())
-        .peek(ended)
+        .peek(each -> ended.accept(each.result()))
         .toList();
   }
 

@@ -32,7 +32,7 @@ public record SeedTrace(long seed, Outcome verdict, boolean expected, String tra
   }
 
   /** Parses a line of {@link #line}. Returns empty if it is not valid. */
-  static Optional<SeedTrace> in(String line) {
+  public static Optional<SeedTrace> in(String line) {
     Matcher parts = LINE.matcher(line);
     return parts.matches()
         ? Optional.of(

@@ -2,9 +2,7 @@ package dev.firedrill.cli.options;
 
 import dev.firedrill.backend.remote.KubeconfigFile;
 import dev.firedrill.backend.remote.MonotonicTimeSource;
-import dev.firedrill.explore.ExplorationJob;
-import dev.firedrill.explore.SeedRange;
-import dev.firedrill.explore.SeedTrace;
+import dev.firedrill.explore.IndexedJob;
 import dev.firedrill.ports.ApiProblem;
 import dev.firedrill.run.CommandRefused;
 import dev.firedrill.run.ExitCode;
@@ -21,17 +19,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that run an exploration on a Kubernetes cluster. */
+/** The options that spread simulated runs over a Kubernetes cluster. */
 public final class JobOptions {
 
   @Option(
       names = "--on",
       paramLabel = "KUBECONFIG",
-      description = "Runs the seeds as a Job, in the namespace of the current context.")
+      description = "Spreads the runs over a Job, in the namespace of the current context.")
   private @Nullable Path kubeconfig;
 
   @Option(
@@ -49,7 +48,7 @@ public final class JobOptions {
   @Option(names = "--part", split = "/", hidden = true)
   private List<Integer> part = new ArrayList<>();
 
-  /** In a pod of the Job: which seeds are its own. */
+  /** In a pod of the Job: which numbers of runs are its own. */
   public Optional<LongPredicate> part() {
     return part.size() == 2
         ? Optional.of(seed -> Math.floorMod(seed, part.get(1)) == part.get(0))
@@ -61,10 +60,11 @@ public final class JobOptions {
    *
    * @throws CommandRefused if the options are wrong, or the cluster refuses the Job
    */
-  public List<SeedTrace> run(
+  public <T> List<T> run(
       Scenario scenario,
-      boolean faults,
-      SeedRange range,
+      List<String> command,
+      long runs,
+      Function<String, Optional<T>> parser,
       StopSignal stop,
       Consumer<String> progress) {
     if ((kubeconfig == null) != (image == null) || pods < 1) {
@@ -83,8 +83,8 @@ public final class JobOptions {
     }
     try (KubernetesClient client =
         new KubernetesClientBuilder().withConfig(config(kubeconfig)).build()) {
-      return new ExplorationJob(client, image, pods, scenario.source(), faults, range)
-          .run(new MonotonicTimeSource(), stop, progress);
+      return new IndexedJob(client, image, pods, scenario.source(), command, runs)
+          .run(parser, new MonotonicTimeSource(), stop, progress);
     } catch (IOException unreadable) {
       throw new CommandRefused(List.of("--on: " + unreadable.getMessage()));
     } catch (KubernetesClientException refused) {

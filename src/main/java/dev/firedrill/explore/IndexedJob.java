@@ -13,34 +13,37 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Runs seeds as an Indexed Job. Each pod prints the results of its part of the seeds. The same
+ * Spreads runs over an Indexed Job. Each pod prints one line for each run of its part. The same
  * input gives the same name, so a new process continues with the Job of a killed one.
  *
  * @param client the cluster; the Job is in its default namespace
  * @param image an image of this build of Firedrill
  * @param pods how many pods run at once
  * @param scenario the text of the scenario
- * @param faults true for random faults
+ * @param command the command of Firedrill, with its options
+ * @param runs the number of runs
  */
-public record ExplorationJob(
+public record IndexedJob(
     KubernetesClient client,
     String image,
     int pods,
     String scenario,
-    boolean faults,
-    SeedRange range) {
+    List<String> command,
+    long runs) {
 
-  /** A new JVM is slow for its first minute, so a pod gets many seeds. */
-  private static final long MOST_SEEDS = 2000;
+  /** A new JVM is slow for its first minute, so a pod gets many runs. */
+  private static final long MOST_RUNS = 2000;
 
   private static final Duration PERIOD = Duration.ofSeconds(2);
 
@@ -69,9 +72,9 @@ public record ExplorationJob(
             - name: input
               downwardAPI: {items: [{path: scenario.yaml, fieldRef: {fieldPath: "metadata.annotations['scenario']"}}]}
           containers:
-            - name: explore
+            - name: firedrill
               image: %s
-              args: [explore, /input/scenario.yaml, "--seeds=%s", "--part=$(JOB_COMPLETION_INDEX)/%2$d"%s]
+              args: [%s, /input/scenario.yaml, "--part=$(JOB_COMPLETION_INDEX)/%2$d"]
               volumeMounts: [{name: input, mountPath: /input}]
               resources: {requests: {cpu: 900m, memory: 1Gi}}
               securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
@@ -81,15 +84,20 @@ public record ExplorationJob(
    * Waits for the Job, then deletes it. After a stop request, the Job continues without this
    * process.
    *
-   * @return one result for each seed, except those whose pod was deleted before its log was read
+   * @param parser reads a line of a log
+   * @return one result for each run, except those whose pod was deleted before its log was read
    * @throws CommandRefused if the Job fails
    */
-  public List<SeedTrace> run(TimeSource clock, StopSignal stop, Consumer<String> progress) {
+  public <T> List<T> run(
+      Function<String, Optional<T>> parser,
+      TimeSource clock,
+      StopSignal stop,
+      Consumer<String> progress) {
     Resource<Job> job = client.resource(manifest());
     Job state = Objects.requireNonNullElseGet(job.get(), job::create);
     String name =
         "Job %s/%s".formatted(state.getMetadata().getNamespace(), state.getMetadata().getName());
-    Map<Long, SeedTrace> traces = new TreeMap<>();
+    Set<T> results = new LinkedHashSet<>();
     Set<String> read = new HashSet<>();
     String said = "";
     while (!stop.requested()) {
@@ -102,25 +110,25 @@ public record ExplorationJob(
       all.stream()
           .filter(pod -> is(pod, "Succeeded") && read.add(pod.getMetadata().getUid()))
           .flatMap(pod -> log(pod).lines())
-          .flatMap(line -> SeedTrace.in(line).stream())
-          .forEach(trace -> traces.put(trace.seed(), trace));
+          .flatMap(line -> parser.apply(line).stream())
+          .forEach(results::add);
       String line =
-          "%s: %d of %d seeds; pods: %s"
+          "%s: %d of %d runs; pods: %s"
               .formatted(
                   name,
-                  traces.size(),
-                  range.size(),
+                  results.size(),
+                  runs,
                   all.stream()
                       .collect(
                           Collectors.groupingBy(
-                              ExplorationJob::status, TreeMap::new, Collectors.counting())));
+                              IndexedJob::status, TreeMap::new, Collectors.counting())));
       if (!line.equals(said)) {
         progress.accept(line);
       }
       said = line;
       if (has(state, "Complete")) {
         job.delete();
-        return List.copyOf(traces.values());
+        return List.copyOf(results);
       }
       state = job.get();
       if (state == null || has(state, "Failed")) {
@@ -134,16 +142,14 @@ public record ExplorationJob(
     }
     progress.accept(
         name + " continues. The same command waits for it again; kubectl delete ends it");
-    return List.copyOf(traces.values());
+    return List.copyOf(results);
   }
 
   Job manifest() {
-    long parts =
-        Math.min(range.size(), Math.max(pods, (range.size() + MOST_SEEDS - 1) / MOST_SEEDS));
+    long parts = Math.min(runs, Math.max(pods, (runs + MOST_RUNS - 1) / MOST_RUNS));
     String name =
         "firedrill-"
-            + RunDescription.sha256(List.of(image, scenario, faults, range).toString())
-                .substring(0, 12);
+            + RunDescription.sha256(List.of(image, scenario, command).toString()).substring(0, 12);
     KubernetesSerialization json = client.getKubernetesSerialization();
     return json.unmarshal(
         MANIFEST.formatted(
@@ -153,8 +159,7 @@ public record ExplorationJob(
             parts + 6,
             json.asJson(scenario),
             json.asJson(image),
-            range,
-            faults ? ", --faults" : ""),
+            command.stream().map(json::asJson).collect(Collectors.joining(", "))),
         Job.class);
   }
 
