@@ -75,6 +75,8 @@ final class CertificatesCommand implements Callable<Integer> {
       description = "Prints metrics for the text file collector of the Prometheus node exporter.")
   private boolean prometheus;
 
+  private List<String> unknown = List.of();
+
   CertificatesCommand(Backends backends) {
     this.backends = backends;
   }
@@ -94,6 +96,10 @@ final class CertificatesCommand implements Callable<Integer> {
     } else {
       lines(report);
     }
+    if (!unknown.isEmpty()) {
+      throw new CommandRefused(
+          unknown, report.alerts().isEmpty() ? ExitCode.INCONCLUSIVE : Outcome.FAIL.exitCode());
+    }
     return report.alerts().isEmpty() ? ExitCode.OK : Outcome.FAIL.exitCode();
   }
 
@@ -110,6 +116,11 @@ final class CertificatesCommand implements Callable<Integer> {
 
   private CertificateReport ofInventory(Path file) {
     try (InventoryCluster operated = InventoryCluster.of(file)) {
+      try {
+        operated.requireAllNodes();
+      } catch (CommandRefused silent) {
+        unknown = silent.reasons();
+      }
       return report(file, operated.cluster(), operated.distribution());
     }
   }

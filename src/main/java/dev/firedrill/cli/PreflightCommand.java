@@ -62,7 +62,11 @@ final class PreflightCommand implements Callable<Integer> {
     backups.location().check();
     try (InventoryCluster operated = inventory.open()) {
       operated.requireOwnRelease(version);
-      return output.end(preflight(operated, version, within));
+      OperationResult result = preflight(operated, version, within);
+      if (result.done()) {
+        operated.requireAllNodes();
+      }
+      return output.end(result);
     }
   }
 

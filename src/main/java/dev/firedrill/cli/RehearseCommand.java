@@ -7,15 +7,18 @@ import dev.firedrill.backend.remote.MonotonicTimeSource;
 import dev.firedrill.backend.twin.TwinPrograms;
 import dev.firedrill.cli.options.OptionValue;
 import dev.firedrill.cli.options.Output;
+import dev.firedrill.cli.options.ReviewOptions;
 import dev.firedrill.distribution.kubeadm.KubeadmDistribution;
 import dev.firedrill.model.Version;
 import dev.firedrill.rehearse.ClusterRehearsal;
-import dev.firedrill.rehearse.Finding.Severity;
+import dev.firedrill.rehearse.CopyReview;
 import dev.firedrill.rehearse.RehearsalFolder;
 import dev.firedrill.rehearse.RehearsalResult;
 import dev.firedrill.rehearse.RehearsalResult.Answer;
 import dev.firedrill.rehearse.RehearsalText;
+import dev.firedrill.rehearse.ReviewResult;
 import dev.firedrill.rehearse.objects.WhatIf;
+import dev.firedrill.review.Finding.Severity;
 import dev.firedrill.run.CommandRefused;
 import dev.firedrill.run.DisplayText;
 import dev.firedrill.run.ExitCode;
@@ -32,7 +35,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -43,9 +49,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "rehearse",
     description = {
-      "Rehearses the upgrade of your own cluster with a copy of its objects.",
+      "Rehearses an upgrade or a hardening of your own cluster with a copy of its objects.",
       "Reads the cluster and changes nothing in it. The copy runs on this computer.",
-      "Exit code: 0 if the cluster can be upgraded as it is, 1 if not, 2 if not everything was"
+      "Exit code: 0 if nothing blocks the change, 1 if something does, 2 if not everything was"
           + " rehearsed."
     },
     mixinStandardHelpOptions = true)
@@ -100,6 +106,7 @@ final class RehearseCommand implements Callable<Integer> {
   }
 
   @Mixin private Output output = new Output();
+  @Mixin private ReviewOptions reviews = new ReviewOptions();
 
   @ArgGroup(multiplicity = "1")
   private Source source = new Source();
@@ -116,7 +123,6 @@ final class RehearseCommand implements Callable<Integer> {
   @Option(
       names = "--to",
       paramLabel = "VERSION",
-      required = true,
       description = "The target version, for example v1.37.3.")
   private String to = "";
 
@@ -174,24 +180,32 @@ final class RehearseCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Version target = OptionValue.version("--to", to);
+    Optional<Function<CopyReview, ReviewResult>> review = reviews.requested(!to.isEmpty());
+    Optional<Version> target =
+        Optional.of(to)
+            .filter(text -> !text.isEmpty())
+            .map(text -> OptionValue.version("--to", text));
     requireNumbers();
     WritableFolder.require("--reports", reports);
     if (save != null) {
       WritableFolder.require("--save", save.toAbsolutePath().getParent());
     }
-    TwinPrograms found = TwinPrograms.compiled(ImageBuild.cache());
-    if (programs != null) {
-      found = TwinPrograms.in(programs).or(found);
-    }
+    TwinPrograms compiled = TwinPrograms.compiled(ImageBuild.cache());
+    TwinPrograms found = programs == null ? compiled : TwinPrograms.in(programs).or(compiled);
     ClusterRehearsal read = read();
     if (save != null) {
       read.save(save, withValues);
       output.progress("%d objects written to %s".formatted(read.size(), save));
     }
     WhatIf whatIf = new WhatIf(changes.nodes, changes.zones, changes.replicas, changes.surge);
-    ClusterRehearsal cluster = changed(read, whatIf);
-    List<Version> versions = versions(cluster, found, target);
+    ClusterRehearsal cluster = orRefused(() -> read.after(whatIf));
+    List<Version> pinned =
+        new ImageSources(home.path().resolve("clusters/images")).pinnedVersions();
+    if (review.isPresent()) {
+      CopyReview copy = orRefused(() -> cluster.review(found, pinned, new MonotonicTimeSource()));
+      return ReviewOptions.end(review.get().apply(copy), output, reports, failOn);
+    }
+    List<Version> versions = orRefused(() -> cluster.versions(found, target.orElseThrow(), pinned));
     try (ScratchRun run = new ScratchRun()) {
       RehearsalResult result =
           cluster.run(
@@ -259,22 +273,11 @@ final class RehearseCommand implements Callable<Integer> {
     return read.on(nodes, OptionValue.version("--from", from));
   }
 
-  private ClusterRehearsal changed(ClusterRehearsal read, WhatIf whatIf) {
+  private static <T> T orRefused(Supplier<T> input) {
     try {
-      return read.after(whatIf);
+      return input.get();
     } catch (IllegalArgumentException missing) {
       throw new CommandRefused(String.valueOf(missing.getMessage()).lines().toList());
-    }
-  }
-
-  private List<Version> versions(ClusterRehearsal cluster, TwinPrograms programs, Version target) {
-    try {
-      return cluster.versions(
-          programs,
-          target,
-          new ImageSources(home.path().resolve("clusters").resolve("images")).pinnedVersions());
-    } catch (IllegalArgumentException missing) {
-      throw new CommandRefused(List.of(String.valueOf(missing.getMessage())));
     }
   }
 

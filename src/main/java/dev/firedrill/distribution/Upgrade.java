@@ -132,4 +132,9 @@ public interface Upgrade {
   default List<String> growingFolders(NodeShell machine) {
     return List.of("/var/lib");
   }
+
+  /** Files from which the kubelet can start an old component in place of the new one. */
+  default List<String> copiedManifests(NodeShell machine) {
+    return List.of();
+  }
 }

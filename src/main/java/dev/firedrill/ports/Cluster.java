@@ -42,4 +42,11 @@ public interface Cluster extends Capabilities {
   default Optional<Traffic> traffic() {
     return Optional.empty();
   }
+
+  /**
+   * True if Firedrill created the machines, so that they have the image of its test application.
+   */
+  default boolean hasTestImage() {
+    return true;
+  }
 }

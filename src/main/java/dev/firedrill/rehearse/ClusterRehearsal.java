@@ -6,7 +6,6 @@ import dev.firedrill.model.Version;
 import dev.firedrill.operations.core.OperationContext;
 import dev.firedrill.ports.Cluster;
 import dev.firedrill.ports.TimeSource;
-import dev.firedrill.rehearse.objects.ApiObject;
 import dev.firedrill.rehearse.objects.ClusterObjects;
 import dev.firedrill.rehearse.objects.ClusterReader;
 import dev.firedrill.rehearse.objects.ObjectsFile;
@@ -15,6 +14,7 @@ import dev.firedrill.rehearse.objects.Redaction;
 import dev.firedrill.rehearse.objects.Unread;
 import dev.firedrill.rehearse.objects.WhatIf;
 import dev.firedrill.release.Releases;
+import dev.firedrill.review.ApiObject;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -128,8 +128,7 @@ public final class ClusterRehearsal {
    *     the message has the command that compiles them
    */
   public List<Version> versions(TwinPrograms programs, Version to, List<Version> pinned) {
-    List<Version> versions = new ArrayList<>();
-    List<Version> missing = new ArrayList<>();
+
     Version from = version();
     if (to.equals(from)) {
       throw new IllegalArgumentException("--to: the cluster already has " + to);
@@ -142,6 +141,13 @@ public final class ClusterRehearsal {
     if (Releases.known().find(to).isEmpty()) {
       throw new IllegalArgumentException("--to: " + Releases.known().unknown(to));
     }
+    return releases(programs, to, pinned);
+  }
+
+  private List<Version> releases(TwinPrograms programs, Version to, List<Version> pinned) {
+    List<Version> versions = new ArrayList<>();
+    List<Version> missing = new ArrayList<>();
+    Version from = version();
     boolean shared = programs.shared().keySet().containsAll(TwinControlPlane.SHARED);
     for (int minor = from.minor(); minor <= to.minor(); minor++) {
       Version any = new Version(to.major(), minor, 0, "");
@@ -181,5 +187,19 @@ public final class ClusterRehearsal {
       Function<Cluster, OperationContext> contexts,
       Consumer<String> progress) {
     return new Rehearsal(programs, time, contexts, progress).run(cluster, versions);
+  }
+
+  /** The objects. */
+  public List<ApiObject> objects() {
+    return cluster.objects();
+  }
+
+  /**
+   * Prepares a review at the version of the cluster.
+   *
+   * @throws IllegalArgumentException if its programs are not on this computer
+   */
+  public CopyReview review(TwinPrograms programs, List<Version> pinned, TimeSource time) {
+    return new CopyReview(cluster, programs, releases(programs, version(), pinned).get(0), time);
   }
 }

@@ -1,8 +1,9 @@
 package dev.firedrill.rehearse;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.firedrill.rehearse.Finding.Severity;
-import dev.firedrill.rehearse.objects.ApiObject;
+import dev.firedrill.review.ApiObject;
+import dev.firedrill.review.Finding;
+import dev.firedrill.review.Finding.Severity;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;

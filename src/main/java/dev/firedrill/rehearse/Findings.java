@@ -1,6 +1,7 @@
 package dev.firedrill.rehearse;
 
-import dev.firedrill.rehearse.Finding.Severity;
+import dev.firedrill.review.Finding;
+import dev.firedrill.review.Finding.Severity;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

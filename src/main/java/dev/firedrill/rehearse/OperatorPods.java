@@ -1,8 +1,8 @@
 package dev.firedrill.rehearse;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.firedrill.rehearse.objects.ApiObject;
 import dev.firedrill.rehearse.objects.ServedKinds;
+import dev.firedrill.review.ApiObject;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -2,9 +2,10 @@ package dev.firedrill.rehearse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.firedrill.model.DurationText;
-import dev.firedrill.rehearse.Finding.Severity;
-import dev.firedrill.rehearse.objects.ApiObject;
 import dev.firedrill.rehearse.objects.ClusterObjects;
+import dev.firedrill.review.ApiObject;
+import dev.firedrill.review.Finding;
+import dev.firedrill.review.Finding.Severity;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

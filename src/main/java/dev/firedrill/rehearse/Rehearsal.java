@@ -7,7 +7,6 @@ import dev.firedrill.model.Version;
 import dev.firedrill.operations.core.OperationContext;
 import dev.firedrill.ports.Cluster;
 import dev.firedrill.ports.TimeSource;
-import dev.firedrill.rehearse.objects.ApiObject;
 import dev.firedrill.rehearse.objects.ClusterObjects;
 import dev.firedrill.rehearse.objects.HomeReadiness;
 import dev.firedrill.rehearse.objects.Nodes;
@@ -18,6 +17,7 @@ import dev.firedrill.rehearse.objects.ServiceRange;
 import dev.firedrill.rehearse.objects.Unread;
 import dev.firedrill.release.Api;
 import dev.firedrill.release.Releases;
+import dev.firedrill.review.ApiObject;
 import dev.firedrill.wait.Await;
 import dev.firedrill.wait.Condition;
 import dev.firedrill.wait.Poll;
@@ -182,12 +182,12 @@ final class Rehearsal {
     progress.accept("not all pods are ready: " + readiness.incomplete());
   }
 
-  private static Set<String> services(ClusterObjects cluster) {
+  static Set<String> services(ClusterObjects cluster) {
     return cluster.of("Service").map(ApiObject::path).collect(Collectors.toSet());
   }
 
   /** What the account must not read and would make a difference: no container runs. */
-  private static List<String> forbidden(ClusterObjects cluster) {
+  static List<String> forbidden(ClusterObjects cluster) {
     return cluster.unread().stream()
         .filter(unread -> unread.cause() == Unread.Cause.FORBIDDEN)
         .filter(unread -> !unread.what().matches("(secrets|configmaps) .*"))

@@ -53,4 +53,22 @@ public record RehearsalFolder(Path path) {
   public Path page() {
     return path.resolve("index.html");
   }
+
+  /**
+   * Writes the page and the data of a review to {@code review/<time>/}.
+   *
+   * @throws UncheckedIOException if that is not possible
+   */
+  public static RehearsalFolder create(Path reports, Instant now, ReviewResult result) {
+    try {
+      Path path =
+          Files.createTempDirectory(
+              Files.createDirectories(reports.resolve("review")), NAME.format(now) + "-");
+      Files.writeString(path.resolve("index.html"), ReviewPage.of(result));
+      ReportJson.write(path.resolve("result.json"), result);
+      return new RehearsalFolder(path);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write the report below " + reports, e);
+    }
+  }
 }

@@ -1,10 +1,12 @@
 package dev.firedrill.rehearse;
 
-import dev.firedrill.rehearse.Finding.Severity;
 import dev.firedrill.report.chart.Markup;
 import dev.firedrill.report.page.Page;
 import dev.firedrill.report.page.Table;
 import dev.firedrill.report.page.VerdictBadge;
+import dev.firedrill.review.Finding;
+import dev.firedrill.review.Finding.Severity;
+import java.util.List;
 
 /** The result of a rehearsal as an HTML page without external resources. */
 final class RehearsalPage {
@@ -25,29 +27,33 @@ final class RehearsalPage {
     page.raw("<!doctype html>\n").open("html", "lang", "en");
     Page.head(page, result.answer() + ": upgrade to " + result.to(), sentence);
     page.open("body").open("main").line();
-    header(sentence);
-    findings();
+    header(page, result.answer(), sentence);
+    figures();
+    findings(page, result.findings());
     workloads();
     nodes();
     limits();
     return page.close().close().close().toString() + "\n";
   }
 
-  private void header(String sentence) {
+  static void header(Markup page, RehearsalResult.Answer answer, String sentence) {
     String style =
-        switch (result.answer()) {
+        switch (answer) {
           case YES -> "pass";
           case NO -> "fail";
           case INCONCLUSIVE -> "inconclusive";
         };
     page.open("header", "class", "verdict " + style).open("div", "class", "headline");
-    new VerdictBadge(result.answer().name(), style).write(page);
+    new VerdictBadge(answer.name(), style).write(page);
     page.leaf("h1", capital(sentence)).close();
     page.leaf(
         "p",
         "Rehearsed with a copy of the cluster's objects on the real control plane programs of each"
             + " version. The cluster was only read.");
     page.close().line();
+  }
+
+  private void figures() {
     page.open("dl", "class", "figures");
     figure("nodes", String.valueOf(result.nodes().size()), "");
     figure("findings", String.valueOf(result.findings().size()), "");
@@ -65,12 +71,12 @@ final class RehearsalPage {
     page.close();
   }
 
-  private void findings() {
+  static void findings(Markup page, List<Finding> findings) {
     page.open("section", "id", "findings").leaf("h2", "Findings");
-    if (result.findings().isEmpty()) {
-      page.leaf("p", "Nothing has to change before the upgrade.");
+    if (findings.isEmpty()) {
+      page.leaf("p", "Nothing has to change.");
     }
-    for (Finding finding : result.findings()) {
+    for (Finding finding : findings) {
       page.open("div", "class", "finding").open("h3");
       new VerdictBadge(finding.severity().name(), style(finding.severity())).writeSmall(page);
       page.text(" " + finding.object()).close();

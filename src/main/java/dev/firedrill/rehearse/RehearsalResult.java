@@ -2,7 +2,8 @@ package dev.firedrill.rehearse;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.firedrill.model.Version;
-import dev.firedrill.rehearse.Finding.Severity;
+import dev.firedrill.review.Finding;
+import dev.firedrill.review.Finding.Severity;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

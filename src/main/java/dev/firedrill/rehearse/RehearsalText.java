@@ -1,5 +1,6 @@
 package dev.firedrill.rehearse;
 
+import dev.firedrill.review.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,13 +17,7 @@ public final class RehearsalText {
   public static List<String> lines(RehearsalResult result) {
     List<String> lines = new ArrayList<>();
     lines.add("%-8s %s".formatted(result.answer(), sentence(result)));
-    for (Finding finding : result.findings()) {
-      lines.add("");
-      lines.add("%-8s %s".formatted(finding.severity(), finding.object()));
-      lines.add("         " + finding.problem());
-      lines.add("         seen in: " + finding.seen());
-      lines.add("         change: " + finding.cure());
-    }
+    findings(result.findings(), lines);
     List<Workload> interrupted = interrupted(result);
     if (!interrupted.isEmpty()) {
       lines.add("");
@@ -87,6 +82,16 @@ public final class RehearsalText {
       if (missing.size() > MOST_OBJECTS) {
         lines.add("  and %d more; the report lists all".formatted(missing.size() - MOST_OBJECTS));
       }
+    }
+  }
+
+  static void findings(List<Finding> findings, List<String> lines) {
+    for (Finding finding : findings) {
+      lines.add("");
+      lines.add("%-8s %s".formatted(finding.severity(), finding.object()));
+      lines.add("         " + finding.problem());
+      lines.add("         seen in: " + finding.seen());
+      lines.add("         change: " + finding.cure());
     }
   }
 }

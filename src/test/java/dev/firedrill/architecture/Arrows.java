@@ -37,7 +37,8 @@ final class Arrows {
     Set<String> machines = Set.of("model", "release", "ports", "wait", "commandline");
     allowed.put("distribution", machines);
     Set<String> clusters = with(machines, "distribution", "backup", "history");
-    allowed.put("operations", clusters);
+    allowed.put("review", Set.of("model", "ports"));
+    allowed.put("operations", with(clusters, "review"));
     allowed.put("fault", clusters);
     allowed.put("workload", clusters);
     allowed.put("observe", clusters);
@@ -55,7 +56,7 @@ final class Arrows {
             "verdict",
             "report");
     allowed.put("run", with(parts, "backend"));
-    allowed.put("rehearse", with(parts, "backend"));
+    allowed.put("rehearse", with(parts, "backend", "review"));
     allowed.put("explore", with(parts, "run"));
     allowed.put("gameday", with(parts, "run"));
     allowed.put("testing", with(parts, "run"));

@@ -2,9 +2,10 @@ package dev.firedrill.rehearse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.firedrill.rehearse.Finding.Severity;
 import dev.firedrill.rehearse.objects.OtherSchedulers;
 import dev.firedrill.rehearse.objects.TestObjects;
+import dev.firedrill.review.Finding;
+import dev.firedrill.review.Finding.Severity;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -3,11 +3,12 @@ package dev.firedrill.rehearse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.firedrill.model.Version;
-import dev.firedrill.rehearse.Finding.Severity;
 import dev.firedrill.rehearse.objects.ClusterObjects;
 import dev.firedrill.rehearse.objects.TestObjects;
 import dev.firedrill.rehearse.objects.Unread;
 import dev.firedrill.release.Api;
+import dev.firedrill.review.Finding;
+import dev.firedrill.review.Finding.Severity;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

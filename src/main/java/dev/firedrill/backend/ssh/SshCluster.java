@@ -215,4 +215,9 @@ public final class SshCluster implements Cluster, AutoCloseable {
     }
     return connection;
   }
+
+  @Override
+  public boolean hasTestImage() {
+    return false;
+  }
 }

@@ -3,6 +3,7 @@ package dev.firedrill.distribution.kubeadm;
 import dev.firedrill.distribution.CertificatePlace;
 import dev.firedrill.distribution.CertificatePlace.Kind;
 import dev.firedrill.model.NodeRole;
+import dev.firedrill.ports.NodeShell;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -130,5 +131,22 @@ record CertificatePlaces(NodeFiles files) {
 
   private static CertificatePlace authority(String name, String file) {
     return new CertificatePlace(name, file + ".crt", file, Kind.AUTHORITY);
+  }
+
+  /**
+   * The files of the operator's own flags, for example SNI certificates. Some contain no
+   * certificate.
+   */
+  List<CertificatePlace> additional(NodeShell node) {
+    return SavedSettings.PROGRAMS.stream()
+        .flatMap(program -> StaticPod.find(node, program).stream())
+        .flatMap(ManualFlags::files)
+        .distinct()
+        .filter(file -> !file.matches(".*\\.(ya?ml|json|conf|key|csv)"))
+        .map(
+            file ->
+                new CertificatePlace(
+                    file.substring(file.lastIndexOf('/') + 1), file, "", Kind.LEAF))
+        .toList();
   }
 }

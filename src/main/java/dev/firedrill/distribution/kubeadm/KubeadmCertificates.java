@@ -69,6 +69,13 @@ final class KubeadmCertificates implements Certificates {
       }
       found.addAll(read);
     }
+    if (role != NodeRole.WORKER) {
+      places.additional(node).stream()
+          .filter(
+              place ->
+                  places.of(role).stream().noneMatch(known -> known.file().equals(place.file())))
+          .forEach(place -> found.addAll(CertificateFiles.read(node, place)));
+    }
     return found;
   }
 

@@ -228,4 +228,9 @@ final class KubeadmUpgrade implements Upgrade {
         .ifPresent(folders::add);
     return folders;
   }
+
+  @Override
+  public List<String> copiedManifests(NodeShell machine) {
+    return StaticPod.copiesOn(machine);
+  }
 }

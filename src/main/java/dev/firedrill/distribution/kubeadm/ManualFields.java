@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -115,38 +116,88 @@ final class ManualFields {
     return fields;
   }
 
-  /** What the upgrade reverts in the pods of CoreDNS and kube-proxy. */
+  /** What the upgrade reverts in the objects that kubeadm creates. */
   static List<UpgradeConflict> ofAddOns(KubernetesClient client, StoredConfiguration stored) {
-    return Stream.<HasMetadata>of(
-            stored.disablesDns()
-                ? null
-                : client.apps().deployments().inNamespace("kube-system").withName("coredns").get(),
-            stored.disablesProxy()
-                ? null
-                : client
-                    .apps()
-                    .daemonSets()
-                    .inNamespace("kube-system")
-                    .withName("kube-proxy")
-                    .get())
-        .filter(Objects::nonNull)
-        .flatMap(addOn -> in(addOn).stream())
-        .toList();
+    String system = "kube-system";
+    List<HasMetadata> objects = new ArrayList<>();
+    if (!stored.disablesDns()) {
+      Collections.addAll(
+          objects,
+          client.apps().deployments().inNamespace(system).withName("coredns").get(),
+          client.services().inNamespace(system).withName("kube-dns").get(),
+          client.serviceAccounts().inNamespace(system).withName("coredns").get());
+    }
+    if (!stored.disablesProxy()) {
+      Collections.addAll(
+          objects,
+          client.apps().daemonSets().inNamespace(system).withName("kube-proxy").get(),
+          client.configMaps().inNamespace(system).withName("kube-proxy").get(),
+          client.serviceAccounts().inNamespace(system).withName("kube-proxy").get());
+    }
+    Stream.of(
+            client.rbac().clusterRoles().list().getItems(),
+            client.rbac().clusterRoleBindings().list().getItems(),
+            client.rbac().roles().inAnyNamespace().list().getItems(),
+            client.rbac().roleBindings().inAnyNamespace().list().getItems())
+        .flatMap(List::stream)
+        .filter(
+            each ->
+                each.getMetadata()
+                    .getName()
+                    .matches(stored.disablesDns() ? "kubeadm:.*" : "kubeadm:.*|system:coredns"))
+        .forEach(objects::add);
+    objects.removeIf(Objects::isNull);
+    Stream<UpgradeConflict> deleted =
+        Stream.of(
+                "get-nodes",
+                "kubelet-bootstrap",
+                "node-autoapprove-bootstrap",
+                "node-autoapprove-certificate-rotation",
+                "bootstrap-signer-clusterinfo")
+            .map(name -> "kubeadm:" + name)
+            .filter(
+                name ->
+                    objects.stream()
+                        .noneMatch(
+                            each ->
+                                each.getKind().endsWith("Binding")
+                                    && each.getMetadata().getName().equals(name)))
+            .map(
+                name ->
+                    new UpgradeConflict(
+                        "the binding " + name,
+                        KEPT,
+                        "the upgrade creates it again",
+                        Optional.of("delete it again after the upgrade")));
+    return Stream.concat(objects.stream().flatMap(each -> in(each).stream()), deleted).toList();
   }
 
   /** The API server records which program wrote each field. */
   static Optional<UpgradeConflict> in(HasMetadata addOn) {
     Set<String> fields = new TreeSet<>();
     for (ManagedFieldsEntry entry : addOn.getMetadata().getManagedFields()) {
-      if (!"kubeadm".equals(entry.getManager())) {
-        JsonNode pod = JSON.valueToTree(entry.getFieldsV1()).at("/f:spec/f:template/f:spec");
-        Stream.concat(Stream.of(pod), pod.path("f:containers").valueStream())
-            .flatMap(JsonNode::propertyStream)
-            .forEach(field -> fields.add(field.getKey().replaceFirst("^f:", "")));
+      if (!String.valueOf(entry.getManager()).matches("kubeadm|kube-controller-manager")) {
+        collect(JSON.valueToTree(entry.getFieldsV1()), fields);
       }
     }
-    fields.removeAll(Set.of(".", "containers", "name", "image"));
+    fields.removeAll(Set.of(".", "status", "replicas", "name", "image", "config.conf"));
     return reverted("the %s %s".formatted(addOn.getKind(), addOn.getMetadata().getName()), fields);
+  }
+
+  private static void collect(JsonNode written, Set<String> fields) {
+    for (Map.Entry<String, JsonNode> field : written.properties()) {
+      String name = field.getKey().replaceFirst("^f:", "");
+      if (name.matches("spec|template|metadata|data|containers|k:.*")) {
+        collect(field.getValue(), fields);
+      } else if (!name.equals("annotations")
+          || field
+              .getValue()
+              .propertyStream()
+              .anyMatch(
+                  each -> !each.getKey().matches("\\.|f:(kubectl|deprecated|firedrill)\\..*"))) {
+        fields.add(name);
+      }
+    }
   }
 
   private static Optional<UpgradeConflict> reverted(String object, Set<String> fields) {

@@ -136,10 +136,13 @@ final class ManualFlags {
    * configuration.
    */
   static Stream<String> files(StaticPod pod) {
-    return of(pod).entrySet().stream()
-        .filter(
-            flag -> flag.getKey().matches("(.*-)?(file|config)") && flag.getValue().startsWith("/"))
-        .map(flag -> pod.onNode(flag.getValue()));
+    return of(pod).keySet().stream()
+        .filter(flag -> flag.matches(".*(file|config|-key|-certificate|-authority)"))
+        .flatMap(flag -> pod.values(flag).stream())
+        .flatMap(value -> Stream.of(value.split("[,:]")))
+        .filter(path -> path.startsWith("/"))
+        .map(pod::onNode)
+        .distinct();
   }
 
   /** The flags of a manifest, without kubeadm's own. */

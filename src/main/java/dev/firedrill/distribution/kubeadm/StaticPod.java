@@ -3,6 +3,7 @@ package dev.firedrill.distribution.kubeadm;
 import dev.firedrill.commandline.Etcd;
 import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.commandline.UnexpectedContent;
+import dev.firedrill.ports.Command;
 import dev.firedrill.ports.NodeShell;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -16,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -96,17 +98,31 @@ record StaticPod(String file, Pod pod) {
 
   /** All flags without their dashes. A flag without a value has an empty one. */
   Map<String, String> flags() {
+    Map<String, String> flags = new LinkedHashMap<>();
+    written().forEach(flag -> flags.put(flag.getKey(), flag.getValue()));
+    return flags;
+  }
+
+  /** All values of a flag that can be repeated. */
+  List<String> values(String name) {
+    return written().stream()
+        .filter(flag -> flag.getKey().equals(name))
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+
+  private List<Map.Entry<String, String>> written() {
     List<String> words = new ArrayList<>(container().getCommand());
     words.addAll(container().getArgs());
-    Map<String, String> flags = new LinkedHashMap<>();
+    List<Map.Entry<String, String>> flags = new ArrayList<>();
     for (int i = 0; i < words.size(); i++) {
       String word = words.get(i);
       int equals = word.indexOf('=');
       if (word.startsWith("--") && equals > 0) {
-        flags.put(word.substring(2, equals), word.substring(equals + 1));
+        flags.add(Map.entry(word.substring(2, equals), word.substring(equals + 1)));
       } else if (word.startsWith("--")) {
         boolean hasValue = i + 1 < words.size() && !words.get(i + 1).startsWith("--");
-        flags.put(word.substring(2), hasValue ? words.get(i + 1) : "");
+        flags.add(Map.entry(word.substring(2), hasValue ? words.get(i + 1) : ""));
       }
     }
     return flags;
@@ -166,5 +182,24 @@ record StaticPod(String file, Pod pod) {
 
   private Stream<Volume> volumes() {
     return pod.getSpec().getVolumes().stream();
+  }
+
+  /**
+   * Other files with a pod of the control plane. The kubelet reads every file whose name does not
+   * start with a dot.
+   */
+  static List<String> copiesOn(NodeShell node) {
+    String components = "(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)";
+    Pattern named = Pattern.compile("(?m)^\\s*\"?component\"?: \"?" + components + "\"?,?$");
+    return node.run(Command.of("ls", KubeadmFiles.MANIFESTS))
+        .stdout()
+        .lines()
+        .filter(name -> !name.matches(components + "\\.yaml|\\..*"))
+        .map(name -> KubeadmFiles.MANIFESTS + "/" + name)
+        .filter(
+            file ->
+                node.run(Command.of("test", "-f", file)).succeeded()
+                    && named.matcher(new String(node.read(file), StandardCharsets.UTF_8)).find())
+        .toList();
   }
 }

@@ -40,6 +40,21 @@ final class ManifestPreflight {
           .forEach(field -> checks.conflict("settings", field.object() + " on " + node, field));
     }
     nodes.forEach(this::replaced);
+    for (NodeName node : context.cluster().topology().controlPlaneMachines()) {
+      context
+          .distribution()
+          .upgrade()
+          .copiedManifests(context.shell(node))
+          .forEach(
+              file ->
+                  checks.check(
+                      "static pods",
+                      "node " + node,
+                      false,
+                      "one manifest for each component",
+                      "the copy %s, which keeps the old version running; move it to another folder"
+                          .formatted(file)));
+    }
     context.cluster().topology().nodes().forEach(node -> kubelet(node, client));
     context
         .distribution()
@@ -61,14 +76,14 @@ final class ManifestPreflight {
     String observed = "the upgrade " + flag;
     if (flag.severe()) {
       checks.check(
-          "flags in manifests",
+          "flags",
           object,
           false,
           "the same flags after the upgrade; write them into " + flag.configuration(),
           observed);
     } else {
       checks.advise(
-          "flags in manifests",
+          "flags",
           object,
           false,
           "the same flags after the upgrade",

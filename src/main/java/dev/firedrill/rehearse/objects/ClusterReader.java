@@ -3,6 +3,7 @@ package dev.firedrill.rehearse.objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.firedrill.rehearse.objects.ServedKinds.Served;
+import dev.firedrill.review.ApiObject;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.URLEncoder;

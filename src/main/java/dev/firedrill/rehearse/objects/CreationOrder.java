@@ -1,5 +1,6 @@
 package dev.firedrill.rehearse.objects;
 
+import dev.firedrill.review.ApiObject;
 import java.util.List;
 
 /** The order in which objects must be created. */

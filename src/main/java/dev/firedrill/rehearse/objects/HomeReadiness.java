@@ -1,6 +1,7 @@
 package dev.firedrill.rehearse.objects;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.firedrill.review.ApiObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -4,6 +4,7 @@ import dev.firedrill.model.Machine;
 import dev.firedrill.model.NodeName;
 import dev.firedrill.model.NodeRole;
 import dev.firedrill.model.Topology;
+import dev.firedrill.review.ApiObject;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.firedrill.rehearse.objects;
 
 import dev.firedrill.model.Version;
+import dev.firedrill.review.ApiObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -3,6 +3,7 @@ package dev.firedrill.rehearse.objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.firedrill.review.ApiObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -63,7 +63,8 @@ public record InventoryCluster(SshCluster cluster, Distribution distribution)
     try {
       requireEtcd(listed);
       others =
-          UnlistedNodes.of(listed.cluster().topology(), listed.cluster().kubernetes().client());
+          UnlistedNodes.of(listed.cluster().topology(), listed.cluster().kubernetes().client())
+              .orElse(List.of());
     } catch (RuntimeException e) {
       listed.close();
       throw e;
@@ -237,8 +238,25 @@ public record InventoryCluster(SshCluster cluster, Distribution distribution)
       throw new CommandRefused(
           List.of(
               String.join("; ", lost)
-                  + ". Next: keep these settings as preflight advises, or add --revert-settings"),
+                  + ". Next: write flags, volumes and variables into the ConfigMap kubeadm-config. For the others, add --revert-settings, and apply them again after the upgrade; its backup has the old manifests"),
           Outcome.FAIL.exitCode());
+    }
+  }
+
+  /**
+   * Asks the API server for the nodes again.
+   *
+   * @throws CommandRefused if it does not answer, or knows more nodes than at the start
+   */
+  public void requireAllNodes() {
+    if (UnlistedNodes.of(cluster.topology(), cluster.kubernetes().client())
+        .filter(List::isEmpty)
+        .isEmpty()) {
+      throw new CommandRefused(
+          List.of(
+              "cluster %s: the API server did not answer, so nodes other than %s are unknown. Next: repeat the command when it answers"
+                  .formatted(name(), cluster.topology().machineNames())),
+          ExitCode.INCONCLUSIVE);
     }
   }
 }

@@ -44,7 +44,10 @@ public record OperationResult(
         .forEach(
             each ->
                 checks.put(
-                    List.of(each.check(), each.object()),
+                    List.of(
+                        each.check(),
+                        each.object(),
+                        isReason(each, detail) && !done ? each.seen() : ""),
                     new Check(
                         each.check(), each.object(), each.passed(), each.expected(), each.seen())));
     return new OperationResult(cluster, operation, done, detail, List.copyOf(checks.values()));
@@ -84,5 +87,15 @@ public record OperationResult(
       StepAdvice.in(detail).forEach(each -> lines.add(StepAdvice.PREFIX + each));
     }
     return lines;
+  }
+
+  /**
+   * One object can have several results of a check. None of them may hide a reason of the failure.
+   */
+  private static boolean isReason(CheckMade check, String detail) {
+    return !check.passed()
+        && detail.contains(
+            "expected %s, observed %s"
+                .formatted(check.expected(), check.seen().replaceFirst("\\.$", "")));
   }
 }

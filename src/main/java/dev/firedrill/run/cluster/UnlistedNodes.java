@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.NodeAddress;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,20 +21,21 @@ final class UnlistedNodes {
 
   private UnlistedNodes() {}
 
-  /** Asks the API server; returns no nodes if it does not answer, which each command reports. */
-  static List<Machine> of(Topology listed, KubernetesClient client) {
+  /** Asks the API server; empty if it does not answer. */
+  static Optional<List<Machine>> of(Topology listed, KubernetesClient client) {
     Set<String> known =
         listed.machines().stream()
             .flatMap(machine -> Stream.of(machine.name().value(), machine.address()))
             .collect(Collectors.toSet());
     try {
-      return client.nodes().list().getItems().stream()
-          .flatMap(UnlistedNodes::machine)
-          .filter(machine -> !known.contains(machine.name().value()))
-          .filter(machine -> !known.contains(machine.address()))
-          .toList();
+      return Optional.of(
+          client.nodes().list().getItems().stream()
+              .flatMap(UnlistedNodes::machine)
+              .filter(machine -> !known.contains(machine.name().value()))
+              .filter(machine -> !known.contains(machine.address()))
+              .toList());
     } catch (KubernetesClientException noAnswer) {
-      return List.of();
+      return Optional.empty();
     }
   }
 

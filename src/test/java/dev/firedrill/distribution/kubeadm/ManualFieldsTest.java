@@ -44,6 +44,16 @@ class ManualFieldsTest {
   }
 
   @Test
+  void a_backup_needs_all_sni_certificates() {
+    StaticPod pod =
+        StaticPod.parse(
+            "api.yaml",
+            "spec: {containers: [{name: kube-apiserver, command: ['--tls-sni-cert-key=/a.crt,/a.key:a.org', '--tls-sni-cert-key=/b.crt,/b.key']}]}"
+                .getBytes(StandardCharsets.UTF_8));
+    assertThat(ManualFlags.files(pod)).containsExactly("/a.crt", "/a.key", "/b.crt", "/b.key");
+  }
+
+  @Test
   void a_backup_needs_the_policy_and_not_the_log() {
     assertThat(ManualFlags.files(POD)).containsExactly("/srv/audit/p.yaml");
   }
@@ -58,10 +68,10 @@ class ManualFieldsTest {
        name: coredns
        managedFields:
          - {manager: kubeadm, fieldsV1: {"f:spec": {"f:template": {"f:spec": {"f:volumes": {}}}}}}
-         - {manager: kubectl-patch, fieldsV1: {"f:spec": {"f:replicas": {}, "f:template": {"f:spec": {"f:tolerations": {}}}}}}
+         - {manager: kubectl-patch, fieldsV1: {"f:spec": {"f:replicas": {}, "f:strategy": {}, "f:template": {"f:spec": {"f:tolerations": {}}}}}}
      """,
                 Deployment.class);
     assertThat(ManualFields.in(dns).orElseThrow().observed())
-        .isEqualTo("the upgrade reverts tolerations");
+        .isEqualTo("the upgrade reverts strategy, tolerations");
   }
 }

@@ -8,6 +8,7 @@ import dev.firedrill.backend.simulated.SimulatedCluster;
 import dev.firedrill.backend.simulated.kernel.Simulation;
 import dev.firedrill.distribution.kubeadm.KubeadmDistribution;
 import dev.firedrill.model.NodeName;
+import dev.firedrill.model.NodeRole;
 import dev.firedrill.model.Topology;
 import dev.firedrill.model.Version;
 import dev.firedrill.operations.core.Checks;
@@ -141,5 +142,27 @@ class ManifestPreflightTest {
             (new String(shell().read(file), UTF_8) + "\nmaxPods: 200\n").getBytes(UTF_8),
             "0600");
     assertThat(checked()).contains("the kubelet on node cp-1: the upgrade reverts maxPods: 200;");
+  }
+
+  @Test
+  void a_copy_of_a_manifest_is_refused() {
+    String file = "/etc/kubernetes/manifests/kube-scheduler.yaml";
+    shell().write(file + ".bak", shell().read(file), "0600");
+    assertThatThrownBy(this::checked).hasMessageContaining("the copy " + file + ".bak");
+  }
+
+  @Test
+  void an_sni_certificate_is_listed() {
+    shell()
+        .write(
+            "/etc/kubernetes/pki/sni.crt",
+            shell().read("/etc/kubernetes/pki/apiserver.crt"),
+            "0600");
+    edit(
+        "kube-apiserver",
+        "--secure-port=6443",
+        "--secure-port=6443\n    - --tls-sni-cert-key=/etc/kubernetes/pki/sni.crt,/etc/kubernetes/pki/sni.key");
+    assertThat(new KubeadmDistribution().certificates().inUse(shell(), NodeRole.CONTROL_PLANE))
+        .anyMatch(each -> each.name().equals("sni.crt"));
   }
 }

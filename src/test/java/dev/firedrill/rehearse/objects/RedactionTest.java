@@ -3,6 +3,7 @@ package dev.firedrill.rehearse.objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.firedrill.review.ApiObject;
 import org.junit.jupiter.api.Test;
 
 class RedactionTest {

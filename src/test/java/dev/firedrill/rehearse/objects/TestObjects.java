@@ -1,6 +1,7 @@
 package dev.firedrill.rehearse.objects;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.firedrill.review.ApiObject;
 import java.util.List;
 import java.util.stream.Stream;
 

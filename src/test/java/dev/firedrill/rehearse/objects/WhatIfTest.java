@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.firedrill.model.NodeName;
+import dev.firedrill.review.ApiObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

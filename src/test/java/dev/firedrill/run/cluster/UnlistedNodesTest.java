@@ -23,10 +23,12 @@ class UnlistedNodesTest {
   void an_inventory_can_list_only_one_control_plane_node(@TempDir Path folder) {
     DrainGround ground = DrainGround.in(folder);
     Machine first = new Machine(new NodeName("first"), NodeRole.CONTROL_PLANE, "172.30.1.11");
-    assertThat(UnlistedNodes.of(listed(first), ground.client()))
+    assertThat(UnlistedNodes.of(listed(first), ground.client()).orElseThrow())
         .containsExactlyInAnyOrder(
             new Machine(new NodeName("worker-1"), NodeRole.WORKER, "172.30.1.21"),
             new Machine(new NodeName("worker-2"), NodeRole.WORKER, "172.30.1.22"));
-    assertThat(UnlistedNodes.of(ground.context().cluster().topology(), ground.client())).isEmpty();
+    assertThat(
+            UnlistedNodes.of(ground.context().cluster().topology(), ground.client()).orElseThrow())
+        .isEmpty();
   }
 }

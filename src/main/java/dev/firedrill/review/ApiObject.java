@@ -1,6 +1,8 @@
-package dev.firedrill.rehearse.objects;
+package dev.firedrill.review;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,8 +15,14 @@ import java.util.Optional;
  */
 public record ApiObject(ObjectNode json) {
 
+  private static final ObjectMapper JSON = new ObjectMapper();
+
   public static ApiObject parse(String json) {
-    return new ApiObject((ObjectNode) ServedKinds.parse(json));
+    try {
+      return new ApiObject((ObjectNode) JSON.readTree(json));
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("expected an object in JSON: " + json, e);
+    }
   }
 
   public String apiVersion() {

@@ -1,4 +1,4 @@
-package dev.firedrill.rehearse;
+package dev.firedrill.review;
 
 /**
  * A problem that the rehearsal found.
@@ -22,7 +22,7 @@ public record Finding(Severity severity, String object, String problem, String s
   }
 
   /** The key that makes two findings the same problem: seen on two nodes, it is reported once. */
-  String key() {
+  public String key() {
     return object + " " + cure;
   }
 }

@@ -1,0 +1,157 @@
+package dev.firedrill.review;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds the connections that the objects of a cluster ask for. Addresses inside images and Secrets
+ * stay unknown.
+ */
+final class NeededConnections {
+  /** A peer must reach one of these ports of another one. */
+  record Need(Peer from, Peer to, List<Peer.Port> ports, String reason) {}
+
+  private final ObjectSet objects;
+  private final Connections connections;
+  private final List<PodOwner> workloads;
+  private final List<Need> found = new ArrayList<>();
+
+  private NeededConnections(ObjectSet objects, Connections connections) {
+    this.objects = objects;
+    this.connections = connections;
+    this.workloads = objects.workloads();
+  }
+
+  static List<Need> in(ObjectSet objects, Connections connections) {
+    return new NeededConnections(objects, connections).find();
+  }
+
+  private List<Need> find() {
+    Grants grants = new Grants(objects);
+    Peer api = connections.peer(Peer.API);
+    for (PodOwner workload : workloads) {
+      Peer from = connections.peer(workload.title());
+      String settings = settings(workload);
+      objects
+          .of("Service")
+          .filter(
+              service ->
+                  settings.contains(service.name())
+                      && (workload.object().is("StatefulSet") || !Peer.isBehind(workload, service)))
+          .forEach(service -> mentioned(workload, settings, service));
+      if (workload.hasToken(objects) && !grants.own(workload.subject()).isEmpty()) {
+        found.add(new Need(from, api, api.ports(), "its service account has a role"));
+      }
+    }
+    objects
+        .of("Service")
+        .filter(service -> service.spec().path("type").asText().matches("NodePort|LoadBalancer"))
+        .forEach(
+            service ->
+                add(
+                    connections.peer(Peer.OUTSIDE),
+                    service,
+                    "",
+                    service.title() + " is published"));
+    for (ApiObject webhooks :
+        objects.of("ValidatingWebhookConfiguration", "MutatingWebhookConfiguration").toList()) {
+      for (JsonNode called : webhooks.json().findValues("service")) {
+        objects
+            .find("Service", called.path("namespace").asText(), called.path("name").asText())
+            .ifPresent(
+                service ->
+                    add(
+                        api,
+                        service,
+                        called.path("port").asText("443"),
+                        webhooks.title() + " calls it"));
+      }
+    }
+    return found;
+  }
+
+  /**
+   * A name alone can mean anything. It counts with a port, a namespace, in a URL, or in a setting
+   * for a host.
+   */
+  private void mentioned(PodOwner workload, String settings, ApiObject service) {
+    Matcher address =
+        Pattern.compile(
+                "(//|@|-\\d+\\.|(?i:host|hostname|addr|address|server|url|endpoint)s?\"?[=: ]+\"?|(?<![\\w./-]))%s(\\.%s(?:\\.svc[\\w.]*)?)?(?::(\\d+))?(?![\\w.-])"
+                    .formatted(Pattern.quote(service.name()), Pattern.quote(service.namespace())))
+            .matcher(settings);
+    while (address.find()) {
+      String port = Objects.requireNonNullElse(address.group(3), "");
+      if (address.group(2) != null
+          || service.namespace().equals(workload.namespace())
+              && !(address.group(1) + port).isEmpty()) {
+        add(
+            connections.peer(workload.title()),
+            service,
+            port,
+            "its configuration names " + service.title());
+      }
+    }
+  }
+
+  private void add(Peer from, ApiObject service, String port, String reason) {
+    workloads.stream()
+        .filter(each -> Peer.isBehind(each, service))
+        .map(each -> connections.peer(each.title()))
+        .map(to -> new Need(from, to, ports(to, service, port), reason))
+        .filter(need -> !need.ports().isEmpty())
+        .forEach(found::add);
+  }
+
+  /** The ports of a peer behind one port of a Service, or behind all if that is empty. */
+  static List<Peer.Port> ports(Peer peer, ApiObject service, String port) {
+    return peer.ports().stream()
+        .filter(
+            own ->
+                service
+                    .spec()
+                    .path("ports")
+                    .valueStream()
+                    .anyMatch(
+                        each ->
+                            own.serves(each)
+                                && (port.isEmpty() || each.path("port").asText().equals(port))))
+        .toList();
+  }
+
+  /** Arguments, variables and ConfigMaps as one text. */
+  private String settings(PodOwner workload) {
+    List<String> lines = new ArrayList<>();
+    for (JsonNode container : workload.containers()) {
+      List.of("command", "args")
+          .forEach(list -> lines.add(String.join(" ", ObjectSet.texts(container.path(list)))));
+      for (JsonNode variable : container.path("env")) {
+        JsonNode source = variable.at("/valueFrom/configMapKeyRef");
+        lines.add(
+            variable.path("name").asText()
+                + "="
+                + variable
+                    .path("value")
+                    .asText(data(workload, source).path(source.path("key").asText()).asText()));
+      }
+    }
+    Stream.of("configMap", "configMapRef")
+        .flatMap(field -> workload.pod().findValues(field).stream())
+        .flatMap(source -> data(workload, source).propertyStream())
+        .forEach(each -> lines.add(each.getKey() + "=" + each.getValue().asText()));
+    return String.join("\n", lines).replaceAll("\\$\\(\\w*NAMESPACE\\)", workload.namespace());
+  }
+
+  private JsonNode data(PodOwner workload, JsonNode source) {
+    return objects
+        .find("ConfigMap", workload.namespace(), source.path("name").asText())
+        .map(map -> map.json().path("data"))
+        .orElse(MissingNode.getInstance());
+  }
+}
