@@ -93,8 +93,12 @@ final class EvidenceCommand implements Callable<Integer> {
     if (signed == 0) {
       throw new CommandRefused(
           List.of(
-              "%s has %d runs since %s, and none has a valid signature for %s. Next: use --sign-with for run or certify"
-                  .formatted(reports, runs.size(), since, key)),
+              "%s has %d runs since %s, and none has a valid signature for %s. Next: use --sign-with for run or certify; verify-evidence names changed files. No document was written"
+                  .formatted(
+                      reports,
+                      runs.size() + saved.damaged().stream().filter(this::inPeriod).count(),
+                      since,
+                      key)),
           ExitCode.INCONCLUSIVE);
     }
     WritableFolder.require("--reports", reports);

@@ -167,4 +167,15 @@ public final class ImagesCommand implements Runnable {
     err.flush();
     return exitCode;
   }
+
+  @Command(
+      name = "add-ons",
+      description = "Compiles the engine for network policies and the KMS plugin.")
+  int addOns() {
+    return reporting(
+        () ->
+            ImageBuild.of(sources)
+                .buildAddOns(
+                    new PrintedProgress(spec.commandLine().getOut(), new MonotonicTimeSource())));
+  }
 }

@@ -93,8 +93,13 @@ final class MutateCommand implements Callable<Integer> {
     return output.end(new Mutations(ready.name(), runbooks.size(), List.copyOf(results.values())));
   }
 
-  /** One run is repeated here, to notice an image of another build. */
+  /**
+   * The first run is made here too. It refuses a wrong scenario before the Job starts, and shows an
+   * image of another build.
+   */
   private Map<Integer, EditResult> fromJob(Scenario ready, EditedRunbooks runbooks) {
+    List<EditResult.Numbered> first =
+        job.isRequested() ? runbooks.run(number -> number == 0, result -> {}) : List.of();
     List<EditResult.Numbered> all =
         job.run(
             ready,
@@ -103,8 +108,7 @@ final class MutateCommand implements Callable<Integer> {
             EditResult.Numbered::in,
             stop,
             output::progress);
-    if (!all.isEmpty()
-        && !all.containsAll(runbooks.run(number -> number == all.get(0).number(), result -> {}))) {
+    if (all.stream().anyMatch(each -> each.number() == 0) && !all.containsAll(first)) {
       throw new CommandRefused(
           List.of(
               "--image: a run has another result in the Job than here. Next: build the image from this version of Firedrill"),

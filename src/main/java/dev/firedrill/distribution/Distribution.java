@@ -90,4 +90,7 @@ public interface Distribution {
 
   /** Finds the installed programs of existing machines. */
   Installation installation();
+
+  /** The audit log of API servers. */
+  AuditLog auditLog();
 }

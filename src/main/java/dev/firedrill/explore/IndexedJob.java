@@ -3,6 +3,7 @@ package dev.firedrill.explore;
 import dev.firedrill.ports.TimeSource;
 import dev.firedrill.report.folder.RunDescription;
 import dev.firedrill.run.CommandRefused;
+import dev.firedrill.run.DisplayText;
 import dev.firedrill.run.ExitCode;
 import dev.firedrill.run.phase.StopSignal;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -135,7 +136,12 @@ public record IndexedJob(
         throw new CommandRefused(
             List.of(
                 name
-                    + " failed or was deleted. Next: read the logs of its pods, delete it, and run this command again"),
+                    + " failed or was deleted. Next: read the logs of its pods, delete it, and run this command again"
+                    + all.stream()
+                        .filter(pod -> is(pod, "Failed"))
+                        .findFirst()
+                        .map(pod -> ". One log starts with: " + DisplayText.cut(log(pod), 500))
+                        .orElse("")),
             ExitCode.HARNESS_ERROR);
       }
       clock.sleep(PERIOD);

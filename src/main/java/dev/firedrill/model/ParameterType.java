@@ -23,6 +23,8 @@ public enum ParameterType {
   COUNT,
   /** The name of a namespace: a DNS label. */
   NAMESPACE,
+  /** A file beside the scenario. The value is its text. */
+  FILE,
   /** Any text. */
   TEXT
 }

@@ -3,7 +3,9 @@ package dev.firedrill.ports;
 import dev.firedrill.model.Component;
 import dev.firedrill.model.NodeName;
 import dev.firedrill.model.Version;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The source of the programs and container images of a release: a node image for containers, a
@@ -27,4 +29,12 @@ public interface ReleaseSource {
    * process; the operation does. Repeatable.
    */
   void install(NodeName node, Component program, Version version);
+
+  /**
+   * The program with the engine for network policies and the KMS plugin; only for machines of
+   * rehearsals.
+   */
+  default Optional<Path> addOns() {
+    return Optional.empty();
+  }
 }

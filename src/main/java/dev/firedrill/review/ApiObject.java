@@ -110,4 +110,9 @@ public record ApiObject(ObjectNode json) {
   public ApiObject copy() {
     return new ApiObject(json.deepCopy());
   }
+
+  /** A new object without fields. */
+  public static ApiObject empty(String apiVersion, String kind) {
+    return new ApiObject(JSON.createObjectNode().put("apiVersion", apiVersion).put("kind", kind));
+  }
 }

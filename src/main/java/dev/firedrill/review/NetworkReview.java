@@ -164,7 +164,7 @@ public final class NetworkReview {
   private String names(Peer to, List<Peer> peers) {
     List<String> others =
         sources(to, from -> !peers.contains(from)).stream().map(Peer::name).toList();
-    if (others.size() < peers.size()) {
+    if (others.size() < peers.size() && (others.isEmpty() || peers.size() > 4)) {
       return others.isEmpty() ? "all" : "all except " + String.join(", ", others);
     }
     return peers.isEmpty()

@@ -10,6 +10,8 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.FieldValidateable.Validation;
 import io.fabric8.kubernetes.client.dsl.NamespaceableResource;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -60,6 +62,13 @@ public record ObjectChange(List<ApiObject> applied, List<ApiObject> deleted) {
         if (object.kind().matches(NAMESPACED + "|ClusterRole(Binding)?")
             && resource.get() != null) {
           resource.dryRun(dryRun).fieldValidation(Validation.STRICT).update();
+        } else if (object.is("Namespace") && resource.get() != null) {
+          resource.patch(
+              new PatchContext.Builder()
+                  .withPatchType(PatchType.JSON_MERGE)
+                  .withDryRun(dryRun ? List.of("All") : null)
+                  .build(),
+              object.json().toString());
         } else {
           resource
               .dryRun(dryRun)

@@ -59,7 +59,9 @@ public record Permission(
 
   /** Everything except the verb. */
   String target() {
-    return (group.isEmpty() ? resource : resource.replaceFirst("(?=/)|$", "." + group))
+    return ((group + resource).equals("**")
+            ? "all resources (*)"
+            : group.isEmpty() ? resource : resource.replaceFirst("(?=/)|$", "." + group))
         + (name.isEmpty() ? "" : " " + name)
         + (namespace.isEmpty() ? "" : " in " + namespace);
   }
@@ -74,7 +76,11 @@ public record Permission(
                 Collectors.mapping(Permission::verb, Collectors.joining("|"))))
         .entrySet()
         .stream()
-        .map(each -> each.getValue() + " " + each.getKey())
+        .map(
+            each ->
+                (each.getValue().equals("*") ? "do everything with" : each.getValue())
+                    + " "
+                    + each.getKey())
         .toList();
   }
 

@@ -7,6 +7,9 @@ import dev.firedrill.model.NodeName;
 import dev.firedrill.model.Parameter;
 import dev.firedrill.model.ParameterType;
 import dev.firedrill.scenario.Scope.Given;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +39,7 @@ final class ArgumentReader {
     for (Parameter parameter : parameters) {
       Optional<YamlValue> given = fields.find(parameter.name());
       if (given.isPresent()) {
-        Optional<Object> value = value(given.get(), parameter.type(), scope);
+        Optional<Object> value = value(given.get(), parameter, scope);
         value.ifPresent(
             found -> keep(parameter.name(), found, given.get(), scope, values, written));
         complete &= value.isPresent();
@@ -76,13 +79,32 @@ final class ArgumentReader {
     return "%s needs \"%s\" (a %s)".formatted(whose, parameter.name(), word(parameter.type()));
   }
 
-  private Optional<Object> value(YamlValue item, ParameterType type, Scope scope) {
+  private Optional<Object> value(YamlValue item, Parameter parameter, Scope scope) {
+    ParameterType type = parameter.type();
     if (type == ParameterType.NODES || type == ParameterType.CONNECTION) {
       List<NodeName> several =
           type == ParameterType.NODES ? nodes.nodes(item) : nodes.connection(item);
       return several.isEmpty() ? Optional.empty() : Optional.of(several);
     }
-    return scope.read(item, text -> parse(text, type));
+    return scope.read(
+        item,
+        text -> {
+          if (!parameter.choices().isEmpty() && !parameter.choices().contains(text)) {
+            throw new IllegalArgumentException(
+                "expected one of %s, found \"%s\"".formatted(parameter.choices(), text));
+          }
+          return type == ParameterType.FILE
+              ? content(item.file().toAbsolutePath().resolveSibling(text).normalize())
+              : parse(text, type);
+        });
+  }
+
+  private static String content(Path file) {
+    try {
+      return Files.readString(file);
+    } catch (IOException e) {
+      throw new IllegalArgumentException("there is no readable file " + file, e);
+    }
   }
 
   private Object parse(String text, ParameterType type) {
@@ -95,7 +117,7 @@ final class ArgumentReader {
       case FLAG -> flag(text);
       case COUNT -> Counts.parse(text);
       case NAMESPACE -> namespace(text);
-      case TEXT -> text;
+      case TEXT, FILE -> text;
     };
   }
 
@@ -128,6 +150,7 @@ final class ArgumentReader {
       case COUNT -> "whole number";
       case NAMESPACE -> "namespace";
       case TEXT -> "text";
+      case FILE -> "file beside the scenario";
     };
   }
 

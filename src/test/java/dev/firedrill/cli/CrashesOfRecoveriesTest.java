@@ -93,7 +93,9 @@ class CrashesOfRecoveriesTest {
 
   private static boolean isRecovery(String name) {
     Scenario scenario = scenario(name);
+    // The simulator cannot run the proofs of hardening.
     return scenario.fault() != null
+        && !name.startsWith("hardening/")
         && scenario.faults().isEmpty()
         && scenario.expected().pass()
         && scenario.topology().datastore() == Datastore.ETCD;

@@ -1,5 +1,6 @@
 package dev.firedrill.backend.containers;
 
+import dev.firedrill.backend.containers.images.CompiledAddOns;
 import dev.firedrill.model.Component;
 import dev.firedrill.model.NodeName;
 import dev.firedrill.model.Topology;
@@ -8,9 +9,11 @@ import dev.firedrill.ports.Command;
 import dev.firedrill.ports.CommandResult;
 import dev.firedrill.ports.NodeShell;
 import dev.firedrill.ports.ReleaseSource;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
@@ -104,5 +107,10 @@ final class NodeImageReleases implements ReleaseSource {
       throw new IllegalStateException(
           doing + " failed with exit code " + result.exitCode() + ": " + result.tail());
     }
+  }
+
+  @Override
+  public Optional<Path> addOns() {
+    return CompiledAddOns.find();
   }
 }

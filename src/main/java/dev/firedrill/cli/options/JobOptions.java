@@ -103,4 +103,9 @@ public final class JobOptions {
         ? new ConfigBuilder(read).withNamespace("default").build()
         : read;
   }
+
+  /** True with {@code --on}. */
+  public boolean isRequested() {
+    return kubeconfig != null;
+  }
 }

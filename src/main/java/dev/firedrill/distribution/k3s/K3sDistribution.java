@@ -3,6 +3,7 @@ package dev.firedrill.distribution.k3s;
 import dev.firedrill.commandline.Etcd;
 import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.commandline.UnexpectedContent;
+import dev.firedrill.distribution.AuditLog;
 import dev.firedrill.distribution.Backup;
 import dev.firedrill.distribution.BackupSchedule;
 import dev.firedrill.distribution.Bootstrap;
@@ -166,5 +167,10 @@ public final class K3sDistribution implements Distribution {
   @Override
   public Installation installation() {
     return new K3sInstallation(sqlite ? List.of("sqlite3") : List.of("etcdctl", "etcdutl"));
+  }
+
+  @Override
+  public AuditLog auditLog() {
+    return UnsupportedOnK3s.all(AuditLog.class, "the audit log");
   }
 }

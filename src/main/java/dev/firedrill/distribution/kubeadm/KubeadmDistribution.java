@@ -1,6 +1,7 @@
 package dev.firedrill.distribution.kubeadm;
 
 import dev.firedrill.commandline.Etcd;
+import dev.firedrill.distribution.AuditLog;
 import dev.firedrill.distribution.Backup;
 import dev.firedrill.distribution.BackupSchedule;
 import dev.firedrill.distribution.Bootstrap;
@@ -118,5 +119,10 @@ public final class KubeadmDistribution implements Distribution {
   @Override
   public Installation installation() {
     return new KubeadmInstallation();
+  }
+
+  @Override
+  public AuditLog auditLog() {
+    return new KubeadmAuditLog();
   }
 }

@@ -102,7 +102,7 @@ final class KubeadmEncryption implements Encryption {
 
   @Override
   public boolean hasRead(NodeShell controlPlane) {
-    String file = file(controlPlane);
+    String file = named(controlPlane).orElseGet(() -> file(controlPlane));
     return named(controlPlane).filter(file::equals).isPresent()
         && RequiredCommand.exists(controlPlane, file)
         && Crictl.startOf(controlPlane, "kube-apiserver")
@@ -118,14 +118,14 @@ final class KubeadmEncryption implements Encryption {
     return started.getEpochSecond() > writtenSecond;
   }
 
-  private static long written(NodeShell node, String file) {
+  static long written(NodeShell node, String file) {
     return Long.parseLong(
         RequiredCommand.run(node, Command.of("stat", "--format=%Y", file)).strip());
   }
 
   @Override
   public void use(NodeShell controlPlane) {
-    String file = file(controlPlane);
+    String file = named(controlPlane).orElseGet(() -> file(controlPlane));
     String manifest = manifest(controlPlane);
     String where =
         "on node %s, %s".formatted(controlPlane.node(), KubeadmFiles.API_SERVER_MANIFEST);

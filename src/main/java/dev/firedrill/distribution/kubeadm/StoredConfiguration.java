@@ -23,7 +23,7 @@ import java.util.TreeMap;
  */
 final class StoredConfiguration {
 
-  private static final YAMLMapper YAML =
+  static final YAMLMapper YAML =
       YAMLMapper.builder()
           .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
           .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
@@ -161,6 +161,10 @@ final class StoredConfiguration {
   }
 
   String yaml() {
+    return yaml(document);
+  }
+
+  static String yaml(JsonNode document) {
     try {
       return YAML.writeValueAsString(document);
     } catch (JsonProcessingException e) {

@@ -53,7 +53,7 @@ final class EncryptionKeys {
         "every key that the snapshot needs",
         missing.isEmpty()
             ? "every key"
-            : "missing: %s; run back-up-configuration after each change of the encryption"
+            : "missing: %s; run back-up-configuration after each change of the encryption. If only old revisions have this key, run compact-etcd and defragment-etcd before the snapshot"
                 .formatted(missing));
   }
 

@@ -166,8 +166,13 @@ record NamespaceContent(
         throw new OperationFailed(
             "restoring namespace " + name,
             "the namespace in the newest snapshot",
-            "no such namespace",
-            "use a snapshot from a time when the namespace existed; nothing was changed");
+            "no such namespace, only "
+                + parse(get.apply("/api/v1/namespaces"))
+                    .path("items")
+                    .valueStream()
+                    .map(each -> each.at("/metadata/name").asText())
+                    .toList(),
+            "check the name, or use a snapshot from a time when the namespace existed; nothing was changed");
       }
       throw refused;
     }

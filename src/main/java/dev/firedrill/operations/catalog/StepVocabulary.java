@@ -164,7 +164,8 @@ public final class StepVocabulary {
               ScheduleSteps.ALL,
               CertificateSteps.ALL,
               RebuildSteps.ALL,
-              ClockSteps.ALL)
+              ClockSteps.ALL,
+              HardeningSteps.ALL)
           .flatMap(List::stream)
           .toList();
 

@@ -60,13 +60,16 @@ public record EncryptSecrets() implements Operation {
    *
    * @param exactly true if the file must be equal; otherwise any configuration with this key counts
    */
-  private static void configure(
+  public static void configure(
       OperationContext context, List<NodeName> nodes, byte[] configuration, boolean exactly) {
     Encryption encryption = context.distribution().encryption();
     for (NodeName node : nodes) {
       NodeShell shell = context.shell(node);
       if (!encryption.hasRead(shell)
-          || exactly && !Arrays.equals(shell.read(encryption.file(shell)), configuration)) {
+          || exactly
+              && !Arrays.equals(
+                  shell.read(encryption.named(shell).orElseGet(() -> encryption.file(shell))),
+                  configuration)) {
         write(context, node, configuration);
       }
       context.await(StartControlPlane.serving(context.cluster().kubernetes(), node), LIMIT);
@@ -77,7 +80,8 @@ public record EncryptSecrets() implements Operation {
   private static void write(OperationContext context, NodeName node, byte[] configuration) {
     Encryption encryption = context.distribution().encryption();
     NodeShell shell = context.shell(node);
-    shell.write(encryption.file(shell), configuration, "0600");
+    shell.write(
+        encryption.named(shell).orElseGet(() -> encryption.file(shell)), configuration, "0600");
     encryption.use(shell);
     context.await(
         new Condition<>(
@@ -88,7 +92,7 @@ public record EncryptSecrets() implements Operation {
   }
 
   /** Ignores a conflict: if another client has changed the Secret, it is already encrypted. */
-  private static void writeAgain(KubernetesClient client, Secret secret) {
+  public static void writeAgain(KubernetesClient client, Secret secret) {
     try {
       client.resource(secret).update();
     } catch (KubernetesClientException e) {

@@ -89,7 +89,7 @@ public record StartControlPlane(List<NodeName> chosen) implements Operation {
   }
 
   /** Uses an authorised read, which fails until the API server has loaded its RBAC rules. */
-  static Condition<Boolean> serving(KubernetesAccess kubernetes, NodeName node) {
+  public static Condition<Boolean> serving(KubernetesAccess kubernetes, NodeName node) {
     return new Condition<>(
         "serving",
         "the API server on node " + node,

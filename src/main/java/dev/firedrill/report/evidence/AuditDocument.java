@@ -70,7 +70,17 @@ public record AuditDocument(
     objectives(page);
     page.list("Deviations", deviations());
     page.list("Not tested", notTested());
-    page.list("Follow-ups", Stream.concat(open(), followUps.stream()).toList());
+    page.list(
+        "Follow-ups",
+        Stream.of(
+                open(),
+                damaged.stream()
+                    .map(
+                        folder ->
+                            "Find out why %s is damaged, and repeat it.".formatted(name(folder))),
+                followUps.stream())
+            .flatMap(each -> each)
+            .toList());
     allRuns(page);
     requirements(page);
     page.open("section", "class", "sign-off").leaf("h2", "Sign-off");

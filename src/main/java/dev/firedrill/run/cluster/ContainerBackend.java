@@ -4,6 +4,7 @@ import dev.firedrill.backend.containers.ContainerClusters;
 import dev.firedrill.backend.containers.Engine;
 import dev.firedrill.backend.containers.EngineUnavailable;
 import dev.firedrill.backend.containers.MachineCreation;
+import dev.firedrill.backend.containers.images.CompiledAddOns;
 import dev.firedrill.backend.remote.MonotonicTimeSource;
 import dev.firedrill.distribution.Distribution;
 import dev.firedrill.distribution.kubeadm.KubeadmDistribution;
@@ -80,6 +81,13 @@ final class ContainerBackend implements Backend {
         "set-clock",
         "its machines are containers, and a privileged container would set the clock"
             + " of its host");
+    if (CompiledAddOns.find().isEmpty()) {
+      List.of("install-policy-engine", "install-kms-plugin")
+          .forEach(
+              step ->
+                  reasons.putIfAbsent(
+                      step, "its program is missing; run ./firedrill images add-ons"));
+    }
     return reasons;
   }
 

@@ -72,6 +72,21 @@ public final class SimulatedBackend implements Backend {
     Map<String, String> reasons = new TreeMap<>(setup.notSimulated());
     List.of("orphan-webhook", "remove-webhook")
         .forEach(name -> reasons.put(name, "a simulated cluster has no admission webhooks"));
+    List.of(
+            "apply",
+            "delete",
+            "verify-access",
+            "set-pod-security",
+            "verify-pod-security",
+            "install-policy-engine",
+            "verify-connection",
+            "verify-network",
+            "enable-audit-log",
+            "verify-audit-log",
+            "install-kms-plugin",
+            "add-encryption-key.provider.kms")
+        .forEach(
+            name -> reasons.put(name, "only a real cluster can show this; add --backend kubeadm"));
     reasons.putAll(distribution.notApplicable());
     return reasons;
   }

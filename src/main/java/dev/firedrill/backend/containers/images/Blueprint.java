@@ -225,4 +225,9 @@ final class Blueprint {
   private static String cluster(String name) {
     return "firedrill/cluster/" + name;
   }
+
+  /** The engine for network policies and the KMS plugin, which no image contains. */
+  Program addOns() {
+    return program("addons", GENERATION);
+  }
 }

@@ -248,4 +248,14 @@ public final class ImageBuild {
   private static List<String> titles(List<Artifact> artifacts) {
     return artifacts.stream().map(Artifact::title).toList();
   }
+
+  /**
+   * Compiles the engine for network policies and the KMS plugin.
+   *
+   * @throws StepFailed if the compilation fails
+   */
+  public void buildAddOns(BuildProgress progress) {
+    prerequisites.checkPrograms(List.of());
+    workplace.exclusively(() -> compile(List.of(blueprint().addOns()), progress));
+  }
 }

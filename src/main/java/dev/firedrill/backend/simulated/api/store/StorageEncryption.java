@@ -11,27 +11,28 @@ import java.util.regex.Pattern;
  * Marks the Secrets in etcd that an API server encrypts. The content stays readable: the marks are
  * what other programs see of the encryption.
  *
- * @param configured false if the API server has no encryption configuration
+ * @param configuration the encryption configuration, or empty
  * @param mark the start of an encrypted value, or empty if the API server encrypts nothing
  */
-public record StorageEncryption(boolean configured, String mark) {
+public record StorageEncryption(String configuration, String mark) {
 
   /** An API server without an encryption configuration. */
-  public static final StorageEncryption NONE = new StorageEncryption(false, "");
+  public static final StorageEncryption NONE = new StorageEncryption("", "");
 
   private static final String SECRETS = "/registry/secrets/";
   private static final String START = "k8s:enc:";
 
   /** The first provider encrypts: its kind, and the name of its first key. */
   private static final Pattern FIRST_PROVIDER =
-      Pattern.compile("providers:\\s*- (\\w+):[^-]*?name: ([\\w-]+)");
+      Pattern.compile("providers:\\s*- (\\w+):(?:[^-]*?|\\s*keys:\\s*- )name: ([\\w-]+)");
 
   /** Reads an encryption configuration. */
   public static StorageEncryption of(String configuration) {
     Matcher first = FIRST_PROVIDER.matcher(configuration);
     return first.find()
-        ? new StorageEncryption(true, START + first.group(1) + ":v1:" + first.group(2) + ":")
-        : new StorageEncryption(true, "");
+        ? new StorageEncryption(
+            configuration, START + first.group(1) + ":v1:" + first.group(2) + ":")
+        : new StorageEncryption(configuration, "");
   }
 
   static boolean isSecret(String key) {
@@ -53,12 +54,17 @@ public record StorageEncryption(boolean configured, String mark) {
     return stored;
   }
 
-  /** Fails for an encrypted value if this API server has no encryption configuration. */
+  /** Fails for an encrypted value if this API server lacks its key. */
   KeyValue decrypted(KeyValue stored) {
     if (contentOf(stored.value()) == 0) {
       return stored;
     }
-    if (!configured) {
+    String name =
+        new String(stored.value(), 0, contentOf(stored.value()), StandardCharsets.UTF_8)
+            .split(":")[4];
+    if (!Pattern.compile("name: " + Pattern.quote(name) + "[\\s,}]")
+        .matcher(configuration)
+        .find()) {
       throw ApiFailure.of(
           500,
           "InternalError",

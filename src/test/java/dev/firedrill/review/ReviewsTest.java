@@ -1,0 +1,103 @@
+package dev.firedrill.review;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.firedrill.review.Finding.Severity;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ReviewsTest {
+  private final ObjectSet shop = new ObjectSet(objects("shop", "", ""));
+  private final Review review = new Review();
+
+  private static List<ApiObject> objects(String file, String old, String changed) {
+    try {
+      return parse(
+          Files.readString(Path.of("clusters/hardening", file + ".yaml")).replace(old, changed));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static List<ApiObject> parse(String yaml) throws IOException {
+    return new YAMLMapper()
+        .readerFor(ObjectNode.class).<ObjectNode>readValues(yaml).readAll().stream()
+            .map(ApiObject::new)
+            .toList();
+  }
+
+  private String network(String old, String changed) {
+    new NetworkReview(shop.after(new ObjectChange(objects("policies", old, changed), List.of())))
+        .compare(new NetworkReview(shop), review);
+    return review.sentences(Severity.BLOCKER).toString() + review.sentences(Severity.WARNING);
+  }
+
+  @Test
+  void right_policies_pass() {
+    assertThat(network("", "")).isEqualTo("[][]");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "protocol: UDP, protocol: TCP, cannot resolve names",
+    "name: kube-system, name: dns, cannot resolve names",
+    "port: 8080, port: 80, cannot reach Deployment shop/backend on port 8080",
+    "app: backend, app: back, matches no pod"
+  })
+  void a_mistake_in_a_policy_is_found(String old, String changed, String finding) {
+    assertThat(network(old, changed)).contains(finding);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"configmaps, NOTE", "secrets, BLOCKER", "'', WARNING"})
+  void a_lost_permission_blocks_if_it_is_used(String used, Severity severity) {
+    ObjectSet before =
+        new ObjectSet(
+            objects(
+                "shop",
+                "      containers:",
+                "      serviceAccountName: deployer\n      containers:"));
+    AuditedRequests log =
+        used.isEmpty()
+            ? AuditedRequests.NONE
+            : new AuditedRequests(
+                Map.of(
+                    "system:serviceaccount:shop:deployer",
+                    Set.of(Permission.of("get", used, "shop"))));
+    new AccessChange(
+            before,
+            before.after(new ObjectChange(objects("deployer", "", ""), List.of())),
+            log,
+            Optional.empty())
+        .addTo(review);
+    assertThat(review.findings()).extracting(Finding::severity).containsOnly(severity);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"900m, 0", "1200m, 1", "1600m, 2"})
+  void capacity_needs_room_for_the_peak_and_a_lost_node(String cpu, int warnings)
+      throws IOException {
+    String node =
+        "--- {kind: Node, metadata: {name: %s}, status: {allocatable: {cpu: 1, memory: 1Gi, pods: 110}}}%n";
+    new CapacityPlan(
+            new ObjectSet(
+                parse(
+                    node.formatted("a")
+                        + node.formatted("b")
+                        + "--- {kind: Pod, metadata: {name: p}, spec: {containers: [{resources: {requests: {cpu: %s}}}]}}"
+                            .formatted(cpu))))
+        .addTo(review);
+    assertThat(review.sentences(Severity.WARNING)).hasSize(warnings);
+  }
+}
