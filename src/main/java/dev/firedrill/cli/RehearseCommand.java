@@ -244,8 +244,7 @@ final class RehearseCommand implements Callable<Integer> {
         output.line("what if    the answer and its runbook are for the cluster after your changes");
       }
       RehearsalText.lines(result).forEach(output::line);
-      output.line("");
-      output.line("report     " + folder.page());
+      output.line(System.lineSeparator() + "report     " + folder.page());
     }
     if (result.has(failOn)) {
       return NO;

@@ -7,7 +7,9 @@ import dev.firedrill.cli.options.Output;
 import dev.firedrill.model.NodeName;
 import dev.firedrill.model.Seed;
 import dev.firedrill.model.Version;
+import dev.firedrill.operations.core.Attempt;
 import dev.firedrill.operations.node.DrainOptions;
+import dev.firedrill.operations.upgrade.Preflight;
 import dev.firedrill.ports.KubernetesAccess;
 import dev.firedrill.report.folder.RunFolder;
 import dev.firedrill.run.CommandRefused;
@@ -17,6 +19,7 @@ import dev.firedrill.run.Run;
 import dev.firedrill.run.RunFactory;
 import dev.firedrill.run.RunSummary;
 import dev.firedrill.run.cluster.InventoryCluster;
+import dev.firedrill.run.cluster.OperationResult;
 import dev.firedrill.run.cluster.SshBackend;
 import dev.firedrill.run.cluster.UpgradeLock;
 import dev.firedrill.run.cluster.UpgradeRunbook;
@@ -151,6 +154,22 @@ final class UpgradeCommand implements Callable<Integer> {
       if (yes) {
         if (!revertSettings && !workersOnly) {
           operated.requireSettingsKept();
+        }
+        // A run first waits for a healthy cluster. This names the problems of another one sooner.
+        Optional<OperationResult> refused =
+            scenario.steps().stream()
+                .findFirst()
+                .filter(
+                    step ->
+                        step.operation() instanceof Preflight first
+                            && first.backupWithin().equals(Preflight.ANY_BACKUP))
+                .map(
+                    step ->
+                        operated.result(
+                            "preflight", context -> Attempt.at(step.operation(), context)))
+                .filter(result -> !result.done());
+        if (refused.isPresent()) {
+          return output.end(refused.get());
         }
         return carryOut(runs(backend).fresh(scenario, Optional.empty(), below()));
       }

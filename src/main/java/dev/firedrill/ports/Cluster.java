@@ -46,7 +46,7 @@ public interface Cluster extends Capabilities {
   /**
    * True if Firedrill created the machines, so that they have the image of its test application.
    */
-  default boolean hasTestImage() {
+  default boolean isRehearsal() {
     return true;
   }
 }

@@ -217,7 +217,7 @@ public final class SshCluster implements Cluster, AutoCloseable {
   }
 
   @Override
-  public boolean hasTestImage() {
+  public boolean isRehearsal() {
     return false;
   }
 }

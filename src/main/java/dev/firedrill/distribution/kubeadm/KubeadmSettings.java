@@ -151,7 +151,7 @@ final class KubeadmSettings {
     Map<String, String> gates = new HashMap<>();
     JsonNode document = parse(program, place, yaml);
     document.properties().stream()
-        .filter(entry -> entry.getValue().isValueNode())
+        .filter(entry -> !entry.getValue().isObject())
         .forEach(entry -> values.put(entry.getKey(), entry.getValue().asText()));
     document.path(GATES).properties().forEach(e -> gates.put(e.getKey(), e.getValue().asText()));
     return new ComponentSettings(program, place, values, gates);

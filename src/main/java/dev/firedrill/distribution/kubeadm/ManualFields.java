@@ -8,6 +8,7 @@ import dev.firedrill.ports.NodeShell;
 import dev.firedrill.release.ComponentSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
+import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -179,6 +180,10 @@ final class ManualFields {
       if (!String.valueOf(entry.getManager()).matches("kubeadm|kube-controller-manager")) {
         collect(JSON.valueToTree(entry.getFieldsV1()), fields);
       }
+    }
+    // The API server records no writers for an object that was created without fields.
+    if (addOn instanceof ServiceAccount account && !account.getImagePullSecrets().isEmpty()) {
+      fields.add("imagePullSecrets");
     }
     fields.removeAll(Set.of(".", "status", "replicas", "name", "image", "config.conf"));
     return reverted("the %s %s".formatted(addOn.getKind(), addOn.getMetadata().getName()), fields);

@@ -38,7 +38,7 @@ final class DnsProbe {
   }
 
   Answer ask() {
-    if (!context.cluster().hasTestImage()) {
+    if (!context.cluster().isRehearsal()) {
       return fromNodes();
     }
     remove();

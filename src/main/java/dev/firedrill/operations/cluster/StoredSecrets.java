@@ -1,7 +1,9 @@
 package dev.firedrill.operations.cluster;
 
+import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.model.NodeName;
 import dev.firedrill.operations.core.OperationContext;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** How API servers store the Secrets of a cluster in etcd. */
@@ -27,5 +29,21 @@ public final class StoredSecrets {
     return context.cluster().topology().controlPlanes().stream()
         .filter(node -> context.distribution().encryption().named(context.shell(node)).isEmpty())
         .toList();
+  }
+
+  /** True if no encryption configuration has a key or a KMS plugin any more. */
+  public static boolean isSwitchedOff(OperationContext context) {
+    return context.cluster().topology().controlPlanes().stream()
+        .map(context::shell)
+        .flatMap(
+            shell ->
+                context
+                    .distribution()
+                    .encryption()
+                    .named(shell)
+                    .flatMap(file -> RequiredCommand.readIfPresent(shell, file))
+                    .stream())
+        .noneMatch(
+            file -> new String(file, StandardCharsets.UTF_8).matches("(?s).*\\b(keys|kms)\\b.*"));
   }
 }

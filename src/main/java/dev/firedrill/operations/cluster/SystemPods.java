@@ -40,7 +40,7 @@ public final class SystemPods {
    * All pods are ready, except those of completed Jobs and the ignored ones; returns the number of
    * pods.
    */
-  static Condition<Integer> ready(KubernetesClient client, Predicate<Pod> ignored) {
+  public static Condition<Integer> ready(KubernetesClient client, Predicate<Pod> ignored) {
     return new Condition<>(
         "ready",
         "every pod of " + NAMESPACES,
@@ -54,11 +54,19 @@ public final class SystemPods {
           String unready =
               pods.stream()
                   .filter(pod -> !Readiness.isPodReady(pod))
-                  .map(pod -> pod.getMetadata().getName() + " " + pod.getStatus().getPhase())
+                  .map(pod -> pod.getMetadata().getName() + " " + state(pod))
                   .collect(Collectors.joining(", "));
           return unready.isEmpty() && !pods.isEmpty()
               ? new Poll.Done<>(pods.size())
               : new Poll.Pending<>(pods.isEmpty() ? "no pods" : "not ready: " + unready);
         });
+  }
+
+  private static String state(Pod pod) {
+    return pod.getStatus().getContainerStatuses().stream()
+        .filter(each -> each.getState() != null && each.getState().getWaiting() != null)
+        .map(each -> String.valueOf(each.getState().getWaiting().getReason()))
+        .findFirst()
+        .orElse(pod.getStatus().getPhase());
   }
 }

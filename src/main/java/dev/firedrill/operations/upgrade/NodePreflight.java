@@ -4,6 +4,7 @@ import dev.firedrill.distribution.NodeCertificate;
 import dev.firedrill.model.Machine;
 import dev.firedrill.model.NodeRole;
 import dev.firedrill.operations.cluster.SystemDaemonSets;
+import dev.firedrill.operations.cluster.SystemPods;
 import dev.firedrill.operations.core.Checks;
 import dev.firedrill.operations.core.NodeObjects;
 import dev.firedrill.operations.core.OperationContext;
@@ -60,14 +61,19 @@ final class NodePreflight {
     String observed = rolledOut.expected();
     try {
       context.await(rolledOut, ADD_ONS);
+      context.await(
+          SystemPods.ready(
+              context.cluster().kubernetes().client(),
+              pod -> !SystemPods.isEssential(pod.getMetadata(), pod.getSpec())),
+          ADD_ONS);
     } catch (WaitTimeout e) {
       observed =
           e.getMessage()
-              + ". The upgrade waits for kube-proxy, the pod network and pods with the priority system-node-critical: repair the DaemonSet, or remove it for the upgrade";
+              + ". The upgrade waits for the control plane, DNS, kube-proxy, the pod network and pods with the priority system-node-critical: read their logs and repair them";
     }
     checks.check(
-        "network and other add-ons",
-        rolledOut.object(),
+        "essential pods",
+        "the cluster",
         observed.equals(rolledOut.expected()),
         rolledOut.expected(),
         observed);

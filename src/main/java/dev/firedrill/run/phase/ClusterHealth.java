@@ -1,6 +1,7 @@
 package dev.firedrill.run.phase;
 
 import dev.firedrill.model.NodeName;
+import dev.firedrill.operations.cluster.SystemPods;
 import dev.firedrill.ports.Cluster;
 import dev.firedrill.wait.Condition;
 import dev.firedrill.wait.Poll;
@@ -81,7 +82,11 @@ final class ClusterHealth {
     }
     for (Deployment deployment :
         client.apps().deployments().inNamespace("kube-system").list().getItems()) {
-      if (!isReady(deployment)) {
+      // In an existing cluster, the preflight advises on other add-ons.
+      if (!isReady(deployment)
+          && (cluster.isRehearsal()
+              || SystemPods.isEssential(
+                  deployment.getMetadata(), deployment.getSpec().getTemplate().getSpec()))) {
         problems.add("Deployment " + deployment.getMetadata().getName() + " is not ready");
       }
     }

@@ -142,7 +142,8 @@ final class StateAudit {
   private void secrets() {
     List<NodeName> without = StoredSecrets.withoutConfiguration(context);
     boolean someHaveOne = without.size() < context.cluster().topology().controlPlanes().size();
-    if (!someHaveOne && StoredSecrets.encrypted(context) == 0) {
+    if ((!someHaveOne || StoredSecrets.isSwitchedOff(context))
+        && StoredSecrets.encrypted(context) == 0) {
       return;
     }
     boolean encrypted = !someHaveOne || StoredSecrets.allEncrypted(context);

@@ -42,8 +42,8 @@ final class RunCompleted implements Checker {
     if (InitialNodes.of(history).controlPlanes().isEmpty()) {
       assessment.missing("the history names no control plane node");
     }
-    steps(history, assessment);
     baseline(history, assessment);
+    steps(history, assessment);
     HarnessOutages.of(history).noteIn(assessment);
     return assessment.conclude("the history is complete from the start to the end of the run");
   }
@@ -78,7 +78,10 @@ final class RunCompleted implements Checker {
 
   private static void steps(History history, FindingBuilder assessment) {
     Steps steps = Steps.of(history);
-    if (ChangeStart.firstOf(history).isEmpty()) {
+    if (ChangeStart.firstOf(history).isEmpty()
+        && history
+            .of(CheckMade.class)
+            .noneMatch(check -> check.check().equals("baseline") && !check.passed())) {
       assessment.missing(
           "no step of a change started, and the scenario has no fault under the key \"fault\""
               + (history.of(FaultInjected.class).findAny().isPresent()

@@ -11,6 +11,7 @@ import dev.firedrill.model.NodeName;
 import dev.firedrill.model.NodeRole;
 import dev.firedrill.model.Topology;
 import dev.firedrill.model.Version;
+import dev.firedrill.operations.cluster.SystemPods;
 import dev.firedrill.operations.core.Checks;
 import dev.firedrill.operations.core.OperationContext;
 import dev.firedrill.operations.core.SimulatedGround;
@@ -164,5 +165,18 @@ class ManifestPreflightTest {
         "--secure-port=6443\n    - --tls-sni-cert-key=/etc/kubernetes/pki/sni.crt,/etc/kubernetes/pki/sni.key");
     assertThat(new KubeadmDistribution().certificates().inUse(shell(), NodeRole.CONTROL_PLANE))
         .anyMatch(each -> each.name().equals("sni.crt"));
+  }
+
+  @Test
+  void a_component_that_does_not_run_is_refused() {
+    edit("kube-scheduler", "kube-scheduler:v1.36.8", "kube-scheduler:missing");
+    assertThat(
+            SystemPods.ready(
+                    cluster.kubernetes().client(),
+                    pod -> !SystemPods.isEssential(pod.getMetadata(), pod.getSpec()))
+                .look()
+                .get()
+                .toString())
+        .contains("kube-scheduler-cp-1");
   }
 }
