@@ -9,10 +9,21 @@ Feature: Hardening
     Then the verdict is PASS
 
   @simulated
-  Scenario: The old key is removed too early
-    When the scenario "hardening/wrong-key-removed-early" is run
+  Scenario: Nodes are removed and added
+    When the scenario "hardening/nodes-removed-and-added" is run
+    Then the verdict is PASS
+
+  @simulated
+  Scenario Outline: A mistake with a key or a token: <scenario>
+    When the scenario "hardening/wrong-<scenario>" is run
     Then the verdict is FAIL
-    And a finding contains "that only this key can decrypt" as the scenario expects
+    And a finding contains "<reason>" as the scenario expects
+
+    Examples:
+      | scenario                | reason                         |
+      | key-removed-early       | that only this key can decrypt |
+      | token-expired           | could not find a JWS signature |
+      | certificate-key-expired | error downloading certs        |
 
   @rows @real
   Scenario Outline: The hardening survives: <scenario>

@@ -24,4 +24,4 @@ recovery:
 after:
   - use: verify-shop
   - verify-cluster: {to: $version}
-expect: {verdict: pass, data-loss: since-last-backup}
+expect: {verdict: pass, data-loss: since-last-backup, api: {longest-gap: 2m}}

@@ -64,4 +64,12 @@ public interface Bootstrap {
   default List<String> namedFiles(NodeShell controlPlane) {
     return List.of();
   }
+
+  /**
+   * Lets a part of the ticket expire, as the cluster does after its lifetime: the token, or else
+   * the certificate key.
+   */
+  default void expire(KubernetesClient client, JoinTicket ticket, boolean token) {
+    throw new UnsupportedOperationException("the tickets of this distribution do not expire");
+  }
 }

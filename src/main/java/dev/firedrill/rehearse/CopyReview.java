@@ -78,7 +78,7 @@ public final class CopyReview {
               .findings()
               .addAll(
                   new ObjectChange(
-                          changed.stream().filter(each -> !isWebhook(each)).toList(),
+                          changed.stream().filter(each -> !callsPods(each)).toList(),
                           change.deleted())
                       .applyTo(client, false));
           ObjectSet after =
@@ -86,7 +86,7 @@ public final class CopyReview {
                   .after(
                       new ObjectChange(
                           List.of(),
-                          change.deleted().stream().filter(CopyReview::isWebhook).toList()));
+                          change.deleted().stream().filter(CopyReview::callsPods).toList()));
           new AccessChange(before, after, requests, Optional.of(client)).addTo(review);
           admission.forecast(before, after, review);
           after
@@ -148,13 +148,13 @@ public final class CopyReview {
     }
   }
 
-  private static boolean isWebhook(ApiObject object) {
-    return object.kind().endsWith("WebhookConfiguration");
+  private static boolean callsPods(ApiObject object) {
+    return object.kind().matches(".*WebhookConfiguration|APIService");
   }
 
   /**
-   * Waits until controllers have aggregated the roles and create no more pods. Webhooks are not in
-   * the copy, which would call them.
+   * Waits until controllers have aggregated the roles and create no more pods. Webhooks and
+   * APIServices are not in the copy, which would call them.
    */
   private ObjectSet settled(KubernetesClient client) {
     long[] most = {-1};
@@ -180,7 +180,7 @@ public final class CopyReview {
     return read.after(
         new ObjectChange(
             Stream.concat(cluster.objects().stream(), changed.stream())
-                .filter(CopyReview::isWebhook)
+                .filter(CopyReview::callsPods)
                 .toList(),
             List.of()));
   }

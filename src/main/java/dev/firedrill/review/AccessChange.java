@@ -85,9 +85,7 @@ public final class AccessChange {
       }
     }
     for (PodOwner was : workloads) {
-      after
-          .find(was.object().kind(), was.namespace(), was.object().name())
-          .ifPresent(now -> workload(was.subject(), new PodOwner(now), review));
+      successor(was).ifPresent(now -> workload(was.subject(), now, review));
     }
     Review known = new Review();
     Review found = new Review();
@@ -159,5 +157,25 @@ public final class AccessChange {
 
   private static String text(List<Permission> permissions) {
     return ObjectSet.some(Permission.summary(permissions));
+  }
+
+  /** The same workload after the change, also with another namespace, kind or name. */
+  private Optional<PodOwner> successor(PodOwner was) {
+    return in(after, was)
+        .or(
+            () ->
+                after.workloads().stream()
+                    .filter(now -> in(before, now).isEmpty())
+                    .filter(
+                        now ->
+                            now.object().name().equals(was.object().name())
+                                || !was.labels().isEmpty() && now.labels().equals(was.labels()))
+                    .findFirst());
+  }
+
+  private static Optional<PodOwner> in(ObjectSet objects, PodOwner workload) {
+    return objects
+        .find(workload.object().kind(), workload.namespace(), workload.object().name())
+        .map(PodOwner::new);
   }
 }

@@ -60,7 +60,9 @@ final class NeededConnections {
                     "",
                     service.title() + " is published"));
     for (ApiObject webhooks :
-        objects.of("ValidatingWebhookConfiguration", "MutatingWebhookConfiguration").toList()) {
+        objects
+            .of("ValidatingWebhookConfiguration", "MutatingWebhookConfiguration", "APIService")
+            .toList()) {
       for (JsonNode called : webhooks.json().findValues("service")) {
         objects
             .find("Service", called.path("namespace").asText(), called.path("name").asText())

@@ -283,7 +283,7 @@ public final class NetworkReview {
         review.add(
             WARNING,
             policy.title(),
-            "has a selector that matches no pod",
+            "has a selector that matches no pod; pods with hostNetwork do not count",
             TOPIC,
             "check the namespace and the labels of " + selector);
       }

@@ -35,6 +35,7 @@ public final class ObjectSet {
           "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices",
           "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations",
           "/apis/admissionregistration.k8s.io/v1/mutatingwebhookconfigurations",
+          "/apis/apiregistration.k8s.io/v1/apiservices",
           RBAC + "roles",
           RBAC + "rolebindings",
           RBAC + "clusterroles",

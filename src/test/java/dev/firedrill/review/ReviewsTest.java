@@ -100,4 +100,39 @@ class ReviewsTest {
         .addTo(review);
     assertThat(review.sentences(Severity.WARNING)).hasSize(warnings);
   }
+
+  @Test
+  void the_api_server_needs_the_pods_of_an_api_service() throws IOException {
+    ObjectSet before =
+        shop.after(
+            new ObjectChange(
+                parse(
+                    "{kind: APIService, metadata: {name: metrics}, spec: {service: {namespace: shop, name: backend, port: 80}}}"),
+                List.of()));
+    new NetworkReview(before.after(new ObjectChange(objects("policies", "", ""), List.of())))
+        .compare(new NetworkReview(before), review);
+    assertThat(review.sentences(Severity.BLOCKER))
+        .singleElement()
+        .asString()
+        .contains("APIService metrics calls it");
+  }
+
+  @Test
+  void a_moved_workload_needs_its_roles() {
+    ObjectSet before =
+        new ObjectSet(
+            objects(
+                "shop",
+                "      containers:",
+                "      serviceAccountName: deployer\n      containers:"));
+    ObjectChange move =
+        new ObjectChange(
+            objects("restricted", "namespace: shop", "namespace: host"),
+            objects("restricted", "", ""));
+    new AccessChange(before, before.after(move), AuditedRequests.NONE, Optional.empty())
+        .addTo(review);
+    assertThat(review.sentences(Severity.BLOCKER))
+        .hasSize(2)
+        .allMatch(each -> each.contains("no role left"));
+  }
 }

@@ -18,6 +18,8 @@ final class UnsupportedOnK3s {
           "defragment-etcd",
           "disarm-etcd-alarms",
           "encrypt-secrets",
+          "join-worker.expired",
+          "join-control-plane.expired",
           "apply",
           "delete",
           "verify-access",

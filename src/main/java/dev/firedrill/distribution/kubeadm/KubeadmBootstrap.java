@@ -12,6 +12,7 @@ import dev.firedrill.model.Topology;
 import dev.firedrill.model.Version;
 import dev.firedrill.ports.Command;
 import dev.firedrill.ports.NodeShell;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
@@ -195,5 +196,17 @@ final class KubeadmBootstrap implements Bootstrap {
         .flatMap(program -> StaticPod.find(controlPlane, program).stream())
         .flatMap(ManualFlags::files)
         .toList();
+  }
+
+  @Override
+  public void expire(KubernetesClient client, JoinTicket ticket, boolean token) {
+    client
+        .secrets()
+        .inNamespace("kube-system")
+        .withName(
+            token
+                ? "bootstrap-token-" + KubeadmTicket.of(ticket).token().split("\\.")[0]
+                : "kubeadm-certs")
+        .delete();
   }
 }

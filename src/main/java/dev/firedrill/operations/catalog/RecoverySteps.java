@@ -8,6 +8,7 @@ import static dev.firedrill.model.ParameterType.TEXT;
 import static dev.firedrill.model.ParameterType.VERSION;
 
 import dev.firedrill.model.Parameter;
+import dev.firedrill.model.ParameterType;
 import dev.firedrill.model.StepEffect;
 import dev.firedrill.model.StepPurpose;
 import dev.firedrill.operations.backup.RehearseRestore;
@@ -133,15 +134,19 @@ final class RecoverySteps {
           new StepDefinition(
               "join-control-plane",
               "joins a machine as a control plane node",
-              List.of(ON_NODE),
+              List.of(
+                  ON_NODE,
+                  new Parameter(
+                      "expired", ParameterType.TEXT, false, List.of("token", "certificate-key"))),
               StepPurpose.JOIN,
-              a -> new JoinControlPlane(a.node("node"))),
+              a -> new JoinControlPlane(a.node("node"), a.text("expired", ""))),
           new StepDefinition(
               "join-worker",
               "joins a machine as a worker node",
-              List.of(ON_NODE),
+              List.of(
+                  ON_NODE, new Parameter("expired", ParameterType.TEXT, false, List.of("token"))),
               StepPurpose.JOIN,
-              a -> new JoinWorker(a.node("node"))));
+              a -> new JoinWorker(a.node("node"), a.text("expired", ""))));
 
   private RecoverySteps() {}
 }

@@ -11,8 +11,13 @@ import java.util.Optional;
  * Joins a machine to the cluster as a control plane node with an etcd member.
  *
  * @param name the machine
+ * @param expired the part of the ticket that has expired, to rehearse this mistake; or empty
  */
-public record JoinControlPlane(NodeName name) implements Operation {
+public record JoinControlPlane(NodeName name, String expired) implements Operation {
+  /** Joins with a valid ticket. */
+  public JoinControlPlane(NodeName name) {
+    this(name, "");
+  }
 
   @Override
   public Optional<NodeName> node() {
@@ -27,6 +32,6 @@ public record JoinControlPlane(NodeName name) implements Operation {
 
   @Override
   public String run(OperationContext context) {
-    return NodeJoin.join(context, name, NodeRole.CONTROL_PLANE);
+    return NodeJoin.join(context, name, NodeRole.CONTROL_PLANE, expired);
   }
 }

@@ -11,8 +11,13 @@ import java.util.Optional;
  * Joins a machine to the cluster as a worker node.
  *
  * @param name the machine
+ * @param expired the part of the ticket that has expired, to rehearse this mistake; or empty
  */
-public record JoinWorker(NodeName name) implements Operation {
+public record JoinWorker(NodeName name, String expired) implements Operation {
+  /** Joins with a valid ticket. */
+  public JoinWorker(NodeName name) {
+    this(name, "");
+  }
 
   @Override
   public Optional<NodeName> node() {
@@ -26,6 +31,6 @@ public record JoinWorker(NodeName name) implements Operation {
 
   @Override
   public String run(OperationContext context) {
-    return NodeJoin.join(context, name, NodeRole.WORKER);
+    return NodeJoin.join(context, name, NodeRole.WORKER, expired);
   }
 }

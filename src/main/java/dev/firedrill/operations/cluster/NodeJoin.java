@@ -31,7 +31,7 @@ final class NodeJoin {
   private NodeJoin() {}
 
   /** Joins the machine with a new ticket. It first reverts an incomplete join. */
-  static String join(OperationContext context, NodeName name, NodeRole role) {
+  static String join(OperationContext context, NodeName name, NodeRole role, String expired) {
     requireRole(context.cluster().topology().machine(name), role);
     Bootstrap bootstrap = context.distribution().bootstrap();
     NodeShell shell = context.shell(name);
@@ -55,6 +55,9 @@ final class NodeJoin {
     }
     JoinTicket ticket =
         bootstrap.issueTicket(context.shell(WorkingControlPlane.of(context)), machine.role());
+    if (!expired.isEmpty()) {
+      bootstrap.expire(context.cluster().kubernetes().client(), ticket, expired.equals("token"));
+    }
     copyFiles(context, machine);
     try {
       bootstrap.join(shell, machine, topology, ticket);
