@@ -83,7 +83,7 @@ final class EvidenceCommand implements Callable<Integer> {
     List<CheckedRun> runs =
         saved.runs().stream()
             .filter(each -> inPeriod(each.folder()))
-            .map(each -> CheckedRun.of(each, Optional.of(signer)))
+            .map(each -> CheckedRun.of(each, Optional.of(signer)).inOwnFolder())
             .filter(
                 each ->
                     !each.changes().isEmpty()

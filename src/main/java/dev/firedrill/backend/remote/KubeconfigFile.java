@@ -23,7 +23,17 @@ public final class KubeconfigFile {
    * @throws IOException if the file cannot be read, or has no such context
    */
   public static Config read(Path kubeconfig, @Nullable String context) throws IOException {
-    Config config = Config.fromKubeconfig(context, kubeconfig.toFile());
+    Config config;
+    try {
+      config = Config.fromKubeconfig(context, kubeconfig.toFile());
+    } catch (RuntimeException invalid) {
+      // Its message can quote the file.
+      throw new IOException(
+          kubeconfig
+              + (Files.isReadable(kubeconfig)
+                  ? " is not a kubeconfig, or its credentials are not available"
+                  : " is not a readable file"));
+    }
     if (config.getCurrentContext() == null) {
       throw new IOException(
           "--kubeconfig: %s has no context %s"

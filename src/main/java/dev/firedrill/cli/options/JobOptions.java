@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,8 +105,8 @@ public final class JobOptions {
         : read;
   }
 
-  /** True with {@code --on}. */
+  /** True with {@code --on} and the options that it needs. */
   public boolean isRequested() {
-    return kubeconfig != null;
+    return kubeconfig != null && Files.isReadable(kubeconfig) && image != null && pods > 0;
   }
 }

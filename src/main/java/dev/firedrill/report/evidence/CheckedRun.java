@@ -1,9 +1,11 @@
 package dev.firedrill.report.evidence;
 
 import dev.firedrill.report.folder.Digests;
+import dev.firedrill.report.folder.RunFolder;
 import dev.firedrill.report.folder.Signature;
 import dev.firedrill.report.overview.SavedRun;
 import dev.firedrill.verdict.Verdict;
+import java.nio.file.Path;
 import java.security.PublicKey;
 import java.util.List;
 import java.util.Optional;
@@ -40,5 +42,16 @@ public record CheckedRun(SavedRun saved, List<String> changes) {
                 "the verdict is %s: %s: %s"
                     .formatted(verdict.outcome(), first.checker(), first.summary()))
         .toList();
+  }
+
+  /** Also distrusts a run in another folder than its own, so that a copy does not count twice. */
+  public CheckedRun inOwnFolder() {
+    Path own =
+        Path.of(
+            saved.run().scenario(),
+            RunFolder.nameOf(saved.run().startedAt(), saved.run().seed().value()));
+    return changes.isEmpty() && !saved.folder().endsWith(own)
+        ? new CheckedRun(saved, List.of("this is a copy of the run " + own))
+        : this;
   }
 }

@@ -30,7 +30,7 @@ public final class Digests {
     try {
       List<String> lines = new ArrayList<>();
       for (Path file : ReportCopy.linked(run)) {
-        if (!file.toString().equals(FILE)) {
+        if (!file.toString().startsWith(FILE)) {
           lines.add(Sha256.hex(Files.readAllBytes(run.resolve(file))) + SEPARATOR + file);
         }
       }

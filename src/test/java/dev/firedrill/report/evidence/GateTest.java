@@ -125,4 +125,22 @@ class GateTest {
     return new AuditDocument(
         LocalDate.EPOCH, LocalDate.EPOCH, "shop", "team", key, runs, List.of(), List.of());
   }
+
+  @Test
+  void a_copy_is_no_second_run() throws Exception {
+    Path original = run(RIGHT).folder().path();
+    assertThat(
+            CheckedRun.of(SavedRuns.below(reports).runs().get(0), Optional.empty())
+                .inOwnFolder()
+                .changes())
+        .isEmpty();
+    Files.move(original, original.resolveSibling("20990101T000000Z-1"));
+    assertThat(
+            CheckedRun.of(SavedRuns.below(reports).runs().get(0), Optional.empty())
+                .inOwnFolder()
+                .changes())
+        .singleElement()
+        .asString()
+        .contains("a copy");
+  }
 }

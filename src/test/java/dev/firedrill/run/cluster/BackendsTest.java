@@ -157,7 +157,10 @@ class BackendsTest {
   /** Only the fault itself can check a text argument, when it is created. */
   private static void requireValue(String keyword) {
     String[] words = keyword.split("\\.", 3);
-    if (words.length == 3) {
+    if (words.length == 3 && StepVocabulary.find(words[0]).isPresent()) {
+      assertThat(StepVocabulary.find(words[0]).orElseThrow().parameters())
+          .anyMatch(each -> each.name().equals(words[1]) && each.choices().contains(words[2]));
+    } else if (words.length == 3) {
       FaultDefinition fault = FaultVocabulary.find(words[0]).orElseThrow();
       fault.create().apply(new Arguments(Map.of(words[1], words[2])));
     }
