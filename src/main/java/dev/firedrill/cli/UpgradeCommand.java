@@ -84,7 +84,7 @@ final class UpgradeCommand implements Callable<Integer> {
 
   @Option(
       names = "--revert-settings",
-      description = "Upgrades although flags, volumes or other settings in the manifests are lost.")
+      description = "Upgrades although settings in manifests or add-ons are lost.")
   private boolean revertSettings;
 
   @Option(names = "--yes", description = "Runs the steps.")

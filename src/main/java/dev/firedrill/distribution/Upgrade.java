@@ -137,4 +137,9 @@ public interface Upgrade {
   default List<String> copiedManifests(NodeShell machine) {
     return List.of();
   }
+
+  /** Those of the {@link #conflicts} in which the upgrade reverts a change of the operator. */
+  default List<UpgradeConflict> revertedObjects(KubernetesClient client) {
+    return List.of();
+  }
 }

@@ -97,8 +97,7 @@ final class KubeadmUpgrade implements Upgrade {
   @Override
   public List<UpgradeConflict> conflicts(KubernetesClient client, Version to) {
     List<UpgradeConflict> found = new ArrayList<>(CoreDns.of(client).conflicts(to));
-    KubeadmSettings.configuration(client)
-        .ifPresent(stored -> found.addAll(ManualFields.ofAddOns(client, stored)));
+    found.addAll(revertedObjects(client));
     return found;
   }
 
@@ -232,5 +231,12 @@ final class KubeadmUpgrade implements Upgrade {
   @Override
   public List<String> copiedManifests(NodeShell machine) {
     return StaticPod.copiesOn(machine);
+  }
+
+  @Override
+  public List<UpgradeConflict> revertedObjects(KubernetesClient client) {
+    return KubeadmSettings.configuration(client)
+        .map(stored -> ManualFields.ofAddOns(client, stored))
+        .orElse(List.of());
   }
 }

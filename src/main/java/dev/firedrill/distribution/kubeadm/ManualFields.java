@@ -169,7 +169,7 @@ final class ManualFields {
                         "the binding " + name,
                         KEPT,
                         "the upgrade creates it again",
-                        Optional.of("delete it again after the upgrade")));
+                        Optional.of("upgrade with --revert-settings, and delete it again")));
     return Stream.concat(objects.stream().flatMap(each -> in(each).stream()), deleted).toList();
   }
 
@@ -213,7 +213,8 @@ final class ManualFields {
                 object,
                 KEPT,
                 "the upgrade reverts " + String.join(", ", fields),
-                Optional.of("save these settings, and apply them again after the upgrade")));
+                Optional.of(
+                    "save these settings, upgrade with --revert-settings, and apply them again")));
   }
 
   /** The volumes of a manifest, without kubeadm's own, in the form of {@code extraVolumes}. */

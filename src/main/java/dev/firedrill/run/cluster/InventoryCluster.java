@@ -215,7 +215,7 @@ public record InventoryCluster(SshCluster cluster, Distribution distribution)
   }
 
   /**
-   * Compares the manifests with what an upgrade writes.
+   * Compares the manifests and add-ons with what an upgrade writes.
    *
    * @throws CommandRefused with each setting that the upgrade would revert
    */
@@ -234,11 +234,14 @@ public record InventoryCluster(SshCluster cluster, Distribution distribution)
               field ->
                   lost.add("in %s on %s, %s".formatted(field.object(), node, field.observed())));
     }
+    upgrade
+        .revertedObjects(client)
+        .forEach(each -> lost.add(each.object() + ": " + each.observed()));
     if (!lost.isEmpty()) {
       throw new CommandRefused(
           List.of(
               String.join("; ", lost)
-                  + ". Next: write flags, volumes and variables into the ConfigMap kubeadm-config. For the others, add --revert-settings, and apply them again after the upgrade; its backup has the old manifests"),
+                  + ". Next: write flags, volumes and variables of manifests into the ConfigMap kubeadm-config. Save the others now, with \"kubectl get -o yaml\" and a copy of the manifests in another folder. Then add --revert-settings, and apply them again after the upgrade"),
           Outcome.FAIL.exitCode());
     }
   }
