@@ -60,6 +60,8 @@ class CustomizedRealClusterTest {
       cgroupDriver: systemd
       failSwapOn: false
       failCgroupV1: false
+      imageGCHighThresholdPercent: 100
+      evictionHard: {nodefs.available: "0%%", nodefs.inodesFree: "0%%", imagefs.available: "0%%"}
       resolvConf: /etc/kubernetes-resolv.conf
       """;
 
