@@ -84,7 +84,7 @@ final class UpgradeCommand implements Callable<Integer> {
 
   @Option(
       names = "--revert-settings",
-      description = "Upgrades although settings in manifests or add-ons are lost.")
+      description = "Upgrades although flags, volumes or changes of roles are lost.")
   private boolean revertSettings;
 
   @Option(names = "--yes", description = "Runs the steps.")
@@ -174,7 +174,12 @@ final class UpgradeCommand implements Callable<Integer> {
         return carryOut(runs(backend).fresh(scenario, Optional.empty(), below()));
       }
       new DryRun(RunFactory.plan(scenario, backend, new Seed(0)), below(), output).print();
+      if (!workersOnly && scenario.topology().controlPlanes().size() < 3) {
+        output.progress(
+            "warning: with fewer than three control plane nodes, the API can be unavailable for minutes; pods keep running");
+      }
       output.progress("to run these steps, add --yes");
+      output.progress("this plan checks nothing; \"firedrill preflight\" shows what would stop it");
       return ExitCode.OK;
     }
   }

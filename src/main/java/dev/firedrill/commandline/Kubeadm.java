@@ -5,6 +5,7 @@ import dev.firedrill.ports.Command;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Command lines of kubeadm 1.29 and later; see "kubeadm" in the Kubernetes reference. */
 public final class Kubeadm {
@@ -105,6 +106,14 @@ public final class Kubeadm {
    */
   public static Command upgradeNode(List<String> ignored) {
     return upgrade(ignored, "node");
+  }
+
+  /** The same upgrade, with the patches in that folder. */
+  public static Command withPatches(Command upgrade, String folder) {
+    return Command.of(
+            Stream.concat(upgrade.argv().stream(), Stream.of("--patches=" + folder))
+                .toArray(String[]::new))
+        .within(LONG);
   }
 
   private static Command upgrade(List<String> ignored, String... arguments) {

@@ -64,7 +64,7 @@ public interface Upgrade {
     return List.of();
   }
 
-  /** The volumes and other fields that the upgrade removes from the manifests of a node. */
+  /** The volumes that the upgrade removes from the manifests of a node. */
   default List<UpgradeConflict> replacedFields(NodeShell controlPlane, KubernetesClient client) {
     return List.of();
   }
@@ -103,7 +103,17 @@ public interface Upgrade {
    */
   Optional<String> notYet(NodeShell node);
 
-  /** Upgrades another control plane node, or the configuration of a worker node. */
+  /** Upgrades a control plane node after the first one. */
+  default void applyToControlPlane(NodeShell node, KubernetesClient client) {
+    applyToNode(node);
+  }
+
+  /** The settings that the installer alone would revert, and that this upgrade keeps. */
+  default List<String> keptSettings(List<NodeShell> controlPlanes, KubernetesClient client) {
+    return List.of();
+  }
+
+  /** Upgrades the configuration of a node. */
   void applyToNode(NodeShell node);
 
   /**

@@ -139,8 +139,46 @@ final class KubeadmUpgrade implements Upgrade {
 
   @Override
   public void applyToFirst(NodeShell firstControlPlane, KubernetesClient client, Version to) {
-    RequiredCommand.run(
-        firstControlPlane, Kubeadm.upgradeApply(to, ignored(firstControlPlane, client)));
+    keepingSettings(
+        firstControlPlane, client, Kubeadm.upgradeApply(to, ignored(firstControlPlane, client)));
+  }
+
+  @Override
+  public void applyToControlPlane(NodeShell node, KubernetesClient client) {
+    keepingSettings(node, client, Kubeadm.upgradeNode(ignored(node)));
+  }
+
+  private static void keepingSettings(NodeShell node, KubernetesClient client, Command upgrade) {
+    StoredConfiguration stored = stored(client);
+    Command patched =
+        ManifestPatch.write(node, stored)
+            .map(folder -> Kubeadm.withPatches(upgrade, folder))
+            .orElse(upgrade);
+    AddOnSettings.keep(node, client, stored, () -> RequiredCommand.run(node, patched));
+  }
+
+  private static StoredConfiguration stored(KubernetesClient client) {
+    return KubeadmSettings.configuration(client).orElseGet(() -> StoredConfiguration.parse("{}"));
+  }
+
+  @Override
+  public List<String> keptSettings(List<NodeShell> controlPlanes, KubernetesClient client) {
+    StoredConfiguration stored = stored(client);
+    return Stream.concat(
+            controlPlanes.stream()
+                .flatMap(
+                    node ->
+                        ManifestPatch.on(node, stored).stream()
+                            .map(each -> each + " on " + node.node())),
+            AddOnSettings.changed(client, stored).stream()
+                .map(
+                    each ->
+                        "%s of the %s %s"
+                            .formatted(
+                                String.join(", ", ManualFields.written(each)),
+                                each.getKind(),
+                                each.getMetadata().getName())))
+        .toList();
   }
 
   private static List<String> ignored(NodeShell firstControlPlane, KubernetesClient client) {
@@ -236,7 +274,7 @@ final class KubeadmUpgrade implements Upgrade {
   @Override
   public List<UpgradeConflict> revertedObjects(KubernetesClient client) {
     return KubeadmSettings.configuration(client)
-        .map(stored -> ManualFields.ofAddOns(client, stored))
+        .map(stored -> ManualFields.ofRoles(client, stored))
         .orElse(List.of());
   }
 }

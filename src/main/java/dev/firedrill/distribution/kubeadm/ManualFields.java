@@ -14,7 +14,6 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,16 +32,12 @@ final class ManualFields {
   private static final String OWN_VOLUMES =
       "k8s-certs|ca-certs|etc-pki.*|.*-ca-certificates|kubeconfig|flexvolume-dir|etcd-data|etcd-certs(-\\d+)?";
 
-  private static final Set<String> OWN_FIELDS =
-      Set.of(
-          "containers",
-          "hostNetwork",
-          "priority",
-          "priorityClassName",
-          "securityContext",
-          "volumes");
-  private static final Map<String, String> OWN_CPU =
-      Map.of("kube-apiserver", "250m", "kube-controller-manager", "200m");
+  static final String OWN_MANAGERS = "kubeadm|kube-controller-manager";
+
+  /** The fields that kubeadm keeps or upgrades itself. */
+  static final Set<String> LEFT_TO_KUBEADM =
+      Set.of(".", "status", "replicas", "name", "image", "config.conf", "kubelet");
+
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String KEPT = "the same settings after the upgrade";
 
@@ -91,50 +86,12 @@ final class ManualFields {
                           Optional.empty()))
               .orElse(new UpgradeConflict(object, KEPT, removed, Optional.of(cure))));
     }
-    reverted(object, others(pod, kept.program(), stored)).ifPresent(found::add);
     return found;
   }
 
-  private static Set<String> others(StaticPod pod, String program, StoredConfiguration stored) {
-    Set<String> fields = new TreeSet<>();
-    JsonNode spec = JSON.valueToTree(pod.pod().getSpec());
-    spec.fieldNames().forEachRemaining(fields::add);
-    fields.removeAll(OWN_FIELDS);
-    pod.pod().getSpec().getContainers().stream()
-        .skip(1)
-        .forEach(other -> fields.add("the container " + other.getName()));
-    pod.container().getEnv().stream()
-        .filter(
-            variable -> !stored.extra(program, "extraEnvs", "name").contains(variable.getName()))
-        .forEach(variable -> fields.add("the variable " + variable.getName()));
-    JsonNode resources = spec.at("/containers/0/resources");
-    String cpu = OWN_CPU.getOrDefault(program, "100m");
-    if (resources.has("limits")
-        || !resources.at("/requests/cpu").asText(cpu).equals(cpu)
-        || !resources.at("/requests/memory").asText("100Mi").equals("100Mi")) {
-      fields.add("resources");
-    }
-    return fields;
-  }
-
-  /** What the upgrade reverts in the objects that kubeadm creates. */
-  static List<UpgradeConflict> ofAddOns(KubernetesClient client, StoredConfiguration stored) {
-    String system = "kube-system";
+  /** What the upgrade reverts in the roles of kubeadm. A new version can need other permissions. */
+  static List<UpgradeConflict> ofRoles(KubernetesClient client, StoredConfiguration stored) {
     List<HasMetadata> objects = new ArrayList<>();
-    if (!stored.disablesDns()) {
-      Collections.addAll(
-          objects,
-          client.apps().deployments().inNamespace(system).withName("coredns").get(),
-          client.services().inNamespace(system).withName("kube-dns").get(),
-          client.serviceAccounts().inNamespace(system).withName("coredns").get());
-    }
-    if (!stored.disablesProxy()) {
-      Collections.addAll(
-          objects,
-          client.apps().daemonSets().inNamespace(system).withName("kube-proxy").get(),
-          client.configMaps().inNamespace(system).withName("kube-proxy").get(),
-          client.serviceAccounts().inNamespace(system).withName("kube-proxy").get());
-    }
     Stream.of(
             client.rbac().clusterRoles().list().getItems(),
             client.rbac().clusterRoleBindings().list().getItems(),
@@ -147,7 +104,6 @@ final class ManualFields {
                     .getName()
                     .matches(stored.disablesDns() ? "kubeadm:.*" : "kubeadm:.*|system:coredns"))
         .forEach(objects::add);
-    objects.removeIf(Objects::isNull);
     Stream<UpgradeConflict> deleted =
         Stream.of(
                 "get-nodes",
@@ -174,10 +130,10 @@ final class ManualFields {
   }
 
   /** The API server records which program wrote each field. */
-  static Optional<UpgradeConflict> in(HasMetadata addOn) {
+  static Set<String> written(HasMetadata addOn) {
     Set<String> fields = new TreeSet<>();
     for (ManagedFieldsEntry entry : addOn.getMetadata().getManagedFields()) {
-      if (!String.valueOf(entry.getManager()).matches("kubeadm|kube-controller-manager")) {
+      if (!String.valueOf(entry.getManager()).matches(OWN_MANAGERS)) {
         collect(JSON.valueToTree(entry.getFieldsV1()), fields);
       }
     }
@@ -185,8 +141,13 @@ final class ManualFields {
     if (addOn instanceof ServiceAccount account && !account.getImagePullSecrets().isEmpty()) {
       fields.add("imagePullSecrets");
     }
-    fields.removeAll(Set.of(".", "status", "replicas", "name", "image", "config.conf"));
-    return reverted("the %s %s".formatted(addOn.getKind(), addOn.getMetadata().getName()), fields);
+    fields.removeAll(LEFT_TO_KUBEADM);
+    return fields;
+  }
+
+  static Optional<UpgradeConflict> in(HasMetadata addOn) {
+    return reverted(
+        "the %s %s".formatted(addOn.getKind(), addOn.getMetadata().getName()), written(addOn));
   }
 
   private static void collect(JsonNode written, Set<String> fields) {

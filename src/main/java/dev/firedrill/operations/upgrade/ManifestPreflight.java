@@ -40,6 +40,21 @@ final class ManifestPreflight {
           .forEach(field -> checks.conflict("settings", field.object() + " on " + node, field));
     }
     nodes.forEach(this::replaced);
+    context
+        .distribution()
+        .upgrade()
+        .keptSettings(
+            context.cluster().topology().controlPlanes().stream().map(context::shell).toList(),
+            client)
+        .forEach(
+            kept ->
+                checks.advise(
+                    "kept settings",
+                    kept,
+                    false,
+                    "the settings of the installer",
+                    "Firedrill keeps this change",
+                    "an upgrade without Firedrill reverts it"));
     for (NodeName node : context.cluster().topology().controlPlaneMachines()) {
       context
           .distribution()

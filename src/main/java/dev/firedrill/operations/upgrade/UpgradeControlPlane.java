@@ -32,7 +32,10 @@ public record UpgradeControlPlane(NodeName name, Version to) implements Operatio
   public String run(OperationContext context) {
     NodeUpgrade.prepare(context, name, to);
     NodeUpgrade.awaitAllowed(context, name);
-    context.distribution().upgrade().applyToNode(context.shell(name));
+    context
+        .distribution()
+        .upgrade()
+        .applyToControlPlane(context.shell(name), context.cluster().kubernetes().client());
     NodeUpgrade.awaitHealthy(context, name, to);
     return "the control plane on node " + name + " runs " + to;
   }

@@ -215,7 +215,7 @@ public record InventoryCluster(SshCluster cluster, Distribution distribution)
   }
 
   /**
-   * Compares the manifests and add-ons with what an upgrade writes.
+   * Compares the manifests and roles with what an upgrade writes.
    *
    * @throws CommandRefused with each setting that the upgrade would revert
    */
@@ -241,7 +241,7 @@ public record InventoryCluster(SshCluster cluster, Distribution distribution)
       throw new CommandRefused(
           List.of(
               String.join("; ", lost)
-                  + ". Next: write flags, volumes and variables of manifests into the ConfigMap kubeadm-config. Save the others now, with \"kubectl get -o yaml\" and a copy of the manifests in another folder. Then add --revert-settings, and apply them again after the upgrade"),
+                  + ". Next: write flags and volumes into the ConfigMap kubeadm-config, and additional permissions into a role of your own. To upgrade and lose what is left, add --revert-settings"),
           Outcome.FAIL.exitCode());
     }
   }

@@ -2,6 +2,7 @@ package dev.firedrill.distribution.kubeadm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.firedrill.distribution.UpgradeConflict;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -38,9 +39,7 @@ class ManualFieldsTest {
   void a_flag_that_would_lose_its_volume_stops_the_upgrade() {
     assertThat(with("").get(0).advice()).isPresent();
     assertThat(with(FLAG).get(0).advice()).isEmpty();
-    assertThat(with(FLAG + ", extraVolumes: [{mountPath: /audit}]"))
-        .extracting(UpgradeConflict::observed)
-        .containsExactly("the upgrade reverts hostAliases, resources, the variable GOGC");
+    assertThat(with(FLAG + ", extraVolumes: [{mountPath: /audit}]")).isEmpty();
   }
 
   @Test
@@ -73,5 +72,44 @@ class ManualFieldsTest {
                 Deployment.class);
     assertThat(ManualFields.in(dns).orElseThrow().observed())
         .isEqualTo("the upgrade reverts strategy, tolerations");
+  }
+
+  @Test
+  void the_patch_has_only_what_the_configuration_does_not_keep() {
+    ManifestPatch patch = new ManifestPatch(POD, "kube-apiserver", StoredConfiguration.parse("{}"));
+    assertThat(patch).hasToString("env, hostAliases, resources of kube-apiserver");
+    assertThat(patch.json().toString()).contains("GOGC", "300m", "sso").doesNotContain("audit");
+    assertThat(
+            new ManifestPatch(
+                POD,
+                "kube-apiserver",
+                StoredConfiguration.parse("apiServer: {extraEnvs: [{name: GOGC}]}")))
+        .hasToString("hostAliases, resources of kube-apiserver");
+  }
+
+  @Test
+  void an_add_on_gets_its_settings_back_and_keeps_the_new_image() {
+    ObjectNode old =
+        object(
+            """
+      metadata:
+        managedFields:
+          - {manager: kubeadm, fieldsV1: {"f:spec": {"f:dnsPolicy": {}}}}
+          - manager: kubectl-edit
+            fieldsV1: {"f:spec": {"f:containers": {'k:{"name":"dns"}': {"f:image": {}, "f:args": {}}, 'k:{"name":"log"}': {".": {}}}}}
+      spec: {dnsPolicy: old, containers: [{name: dns, image: old, args: [mine]}, {name: log, image: log}]}
+      """);
+    assertThat(
+            AddOnSettings.merged(
+                old,
+                object(
+                    "spec: {dnsPolicy: new, containers: [{name: dns, image: new, args: [usual]}]}")))
+        .isEqualTo(
+            object(
+                "spec: {dnsPolicy: new, containers: [{name: dns, image: new, args: [mine]}, {name: log, image: log}]}"));
+  }
+
+  private static ObjectNode object(String yaml) {
+    return new KubernetesSerialization().unmarshal(yaml, ObjectNode.class);
   }
 }

@@ -1,0 +1,162 @@
+package dev.firedrill.distribution.kubeadm;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.firedrill.commandline.RequiredCommand;
+import dev.firedrill.commandline.UnexpectedContent;
+import dev.firedrill.ports.Command;
+import dev.firedrill.ports.NodeShell;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Keeps what an operator changed in CoreDNS and kube-proxy. kubeadm replaces these objects. The API
+ * server records who wrote each field ("Server-Side Apply", field management).
+ */
+final class AddOnSettings {
+  /** Exists only while kubeadm runs, or after a kill. */
+  private static final String SAVED = "/etc/kubernetes/firedrill-add-ons.json";
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private AddOnSettings() {}
+
+  /** The objects of kubeadm with fields that another program wrote. */
+  static List<HasMetadata> changed(KubernetesClient client, StoredConfiguration stored) {
+    String system = "kube-system";
+    List<HasMetadata> objects = new ArrayList<>();
+    if (!stored.disablesDns()) {
+      Collections.addAll(
+          objects,
+          client.apps().deployments().inNamespace(system).withName("coredns").get(),
+          client.services().inNamespace(system).withName("kube-dns").get(),
+          client.serviceAccounts().inNamespace(system).withName("coredns").get());
+    }
+    if (!stored.disablesProxy()) {
+      Collections.addAll(
+          objects,
+          client.apps().daemonSets().inNamespace(system).withName("kube-proxy").get(),
+          client.configMaps().inNamespace(system).withName("kube-proxy").get(),
+          client.serviceAccounts().inNamespace(system).withName("kube-proxy").get());
+    }
+
+    objects.add(client.configMaps().inNamespace(system).withName("kubelet-config").get());
+    objects.removeIf(each -> each == null || ManualFields.written(each).isEmpty());
+    return objects;
+  }
+
+  /** Saves the changed objects on the node, runs the upgrade, and applies the changes again. */
+  static void keep(
+      NodeShell node, KubernetesClient client, StoredConfiguration stored, Runnable upgrade) {
+    ObjectNode saved =
+        RequiredCommand.readIfPresent(node, SAVED)
+            .map(bytes -> parse(new String(bytes, StandardCharsets.UTF_8)))
+            .orElseGet(JSON::createObjectNode);
+    changed(client, stored)
+        .forEach(
+            each ->
+                saved.set(
+                    each.getKind() + " " + each.getMetadata().getName(), JSON.valueToTree(each)));
+    if (saved.isEmpty()) {
+      upgrade.run();
+      return;
+    }
+    RequiredCommand.writePrivate(
+        node, SAVED, saved.toPrettyString().getBytes(StandardCharsets.UTF_8));
+    upgrade.run();
+    saved.forEachEntry(
+        (name, old) -> {
+          try {
+            restore(client, old);
+          } catch (KubernetesClientException e) {
+            if (e.getCode() != 422) {
+              throw e;
+            }
+            throw UnexpectedContent.on(
+                node.node(),
+                SAVED,
+                "settings that fit the new " + name,
+                String.valueOf(e.getMessage()),
+                "apply the settings in this file yourself, delete it, and run the step again");
+          }
+        });
+    RequiredCommand.run(node, Command.of("rm", "-f", SAVED));
+  }
+
+  private static void restore(KubernetesClient client, JsonNode old) {
+    HasMetadata now = client.resource(old.toString()).get();
+    if (now != null) {
+      ObjectNode merged = merged(old, JSON.valueToTree(now));
+      // Without a version, a new status of the rollout is no conflict.
+      merged.withObject("/metadata").remove(List.of("resourceVersion", "managedFields"));
+      client.resource(merged.toString()).update();
+    }
+  }
+
+  /** Copies the fields of other programs from the old object into the new one. */
+  static ObjectNode merged(JsonNode old, ObjectNode now) {
+    for (JsonNode entry : old.at("/metadata/managedFields")) {
+      if (!entry.path("manager").asText().matches(ManualFields.OWN_MANAGERS)) {
+        copy(entry.path("fieldsV1"), old, now);
+      }
+    }
+    if (old.has("imagePullSecrets")) {
+      now.set("imagePullSecrets", old.get("imagePullSecrets"));
+    }
+    return now;
+  }
+
+  private static void copy(JsonNode written, JsonNode old, ObjectNode now) {
+    written.forEachEntry(
+        (key, below) -> {
+          String name = key.replaceFirst("^f:", "");
+          if (!old.has(name) || ManualFields.LEFT_TO_KUBEADM.contains(name)) {
+            return;
+          }
+          // These three are also changed by removing a part, for example the limits.
+          if (below.isEmpty()
+              || !now.has(name)
+              || name.matches("strategy|updateStrategy|resources")) {
+            now.set(name, old.get(name));
+          } else if (now.get(name) instanceof ArrayNode items) {
+            below.forEachEntry(
+                (item, fields) ->
+                    find(old.get(name), item)
+                        .ifPresent(
+                            was ->
+                                find(items, item)
+                                    .ifPresentOrElse(
+                                        is -> copy(fields, was, is), () -> items.add(was))));
+          } else if (now.get(name) instanceof ObjectNode part) {
+            copy(below, old.get(name), part);
+          }
+        });
+  }
+
+  /** The item with a key such as {@code k:{"name":"coredns"}}. */
+  private static Optional<ObjectNode> find(JsonNode items, String key) {
+    return items
+        .valueStream()
+        .filter(
+            item ->
+                key.startsWith("k:")
+                    && parse(key.substring(2))
+                        .propertyStream()
+                        .allMatch(part -> part.getValue().equals(item.get(part.getKey()))))
+        .map(ObjectNode.class::cast)
+        .findFirst();
+  }
+
+  private static ObjectNode parse(String json) {
+    return Serialization.unmarshal(json, ObjectNode.class);
+  }
+}

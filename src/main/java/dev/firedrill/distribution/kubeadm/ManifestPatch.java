@@ -1,0 +1,154 @@
+package dev.firedrill.distribution.kubeadm;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.firedrill.commandline.RequiredCommand;
+import dev.firedrill.ports.Command;
+import dev.firedrill.ports.NodeShell;
+import dev.firedrill.release.ComponentSettings;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The fields that an operator gave a static pod, as a patch for {@code kubeadm upgrade --patches}
+ * ("Customizing components with the kubeadm API"). Flags and their volumes belong in
+ * kubeadm-config.
+ */
+final class ManifestPatch {
+  private static final String FOLDER = "/etc/kubernetes/firedrill-patches";
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Map<String, String> OWN_CPU =
+      Map.of("kube-apiserver", "250m", "kube-controller-manager", "200m");
+  private static final List<String> TIMINGS =
+      List.of("initialDelaySeconds", "timeoutSeconds", "failureThreshold", "periodSeconds");
+  private static final Map<String, List<Integer>> OWN_TIMINGS =
+      new TreeMap<>(
+          Map.of(
+              "livenessProbe",
+              List.of(10, 15, 8, 10),
+              "readinessProbe",
+              List.of(0, 15, 3, 1),
+              "startupProbe",
+              List.of(10, 15, 24, 10)));
+
+  private final String program;
+  private final ObjectNode patch;
+  private final Set<String> fields = new TreeSet<>();
+
+  ManifestPatch(StaticPod pod, String program, StoredConfiguration stored) {
+    this.program = program;
+    patch = JSON.<ObjectNode>valueToTree(pod.pod()).retain("metadata", "spec");
+    ObjectNode metadata = patch.withObject("/metadata").retain("labels", "annotations");
+    metadata.forEach(
+        map ->
+            map.properties()
+                .removeIf(
+                    each -> each.getKey().matches("component|tier|(kubeadm|firedrill)\\..*")));
+    note(metadata);
+
+    ObjectNode spec = patch.withObject("/spec");
+    JsonNode containers = spec.remove("containers");
+    container((ObjectNode) containers.get(0), stored);
+    pod.pod().getSpec().getContainers().stream()
+        .skip(1)
+        .forEach(other -> fields.add("the container " + other.getName()));
+    spec.remove(List.of("hostNetwork", "priority", "priorityClassName"));
+    spec.withObject("/securityContext")
+        .removeIf(each -> each.path("type").asText().equals("RuntimeDefault"));
+    List<String> mounted =
+        Stream.of(containers, spec.path("initContainers"))
+            .flatMap(each -> each.findValues("volumeMounts").stream())
+            .flatMap(mounts -> mounts.findValuesAsText("name").stream())
+            .toList();
+    spec.withArray("volumes").removeIf(each -> !mounted.contains(each.path("name").asText()));
+    note(spec);
+    spec.set("containers", containers);
+  }
+
+  private void container(ObjectNode main, StoredConfiguration stored) {
+    JsonNode name = main.get("name");
+    main.remove(List.of("name", "command", "args", "image", "imagePullPolicy", "volumeMounts"));
+    main.withArray("ports").removeIf(each -> each.path("name").asText().equals("probe-port"));
+    List<String> variables = stored.extra(program, "extraEnvs", "name");
+    main.withArray("env").removeIf(each -> variables.contains(each.path("name").asText()));
+    ObjectNode resources = main.withObject("/resources");
+    Map<String, String> own =
+        Map.of(
+            "cpu",
+            OWN_CPU.getOrDefault(program, "100m"),
+            "memory",
+            program.equals("etcd") ? "100Mi" : "");
+    resources
+        .withObject("/requests")
+        .properties()
+        .removeIf(each -> each.getValue().asText().equals(own.get(each.getKey())));
+    resources.removeIf(JsonNode::isEmpty);
+    OWN_TIMINGS.forEach(
+        (kind, usual) -> {
+          ObjectNode probe = main.withObject("/" + kind);
+          for (int i = 0; i < usual.size(); i++) {
+            if (probe.path(TIMINGS.get(i)).asInt() == usual.get(i)) {
+              probe.remove(TIMINGS.get(i));
+            }
+          }
+          probe.remove("httpGet");
+          if (Stream.of("tcpSocket", "exec", "grpc").anyMatch(probe::has)) {
+            probe.putNull("httpGet");
+          }
+        });
+    note(main);
+    main.set("name", name);
+  }
+
+  private void note(ObjectNode part) {
+    part.removeIf(each -> each.isContainerNode() && each.isEmpty())
+        .fieldNames()
+        .forEachRemaining(fields::add);
+  }
+
+  /** The patches of a node that are not empty. */
+  static List<ManifestPatch> on(NodeShell node, StoredConfiguration stored) {
+    return stored.settings().stream()
+        .map(ComponentSettings::program)
+        .distinct()
+        .flatMap(
+            program ->
+                StaticPod.find(node, program)
+                    .map(pod -> new ManifestPatch(pod, program, stored))
+                    .stream())
+        .filter(each -> !each.fields.isEmpty())
+        .toList();
+  }
+
+  /** Writes the patches of a node, and returns their folder; empty if the node needs none. */
+  static Optional<String> write(NodeShell node, StoredConfiguration stored) {
+    List<ManifestPatch> patches = on(node, stored);
+    if (patches.isEmpty()) {
+      return Optional.empty();
+    }
+    RequiredCommand.run(node, Command.of("rm", "-rf", FOLDER));
+    patches.forEach(
+        each ->
+            RequiredCommand.writePrivate(
+                node,
+                "%s/%s+strategic.json".formatted(FOLDER, each.program),
+                each.json().toPrettyString().getBytes(StandardCharsets.UTF_8)));
+    return Optional.of(FOLDER);
+  }
+
+  JsonNode json() {
+    return patch;
+  }
+
+  @Override
+  public String toString() {
+    return "%s of %s".formatted(String.join(", ", fields), program);
+  }
+}
