@@ -26,7 +26,7 @@ Feature: Hardening
       | certificate-key-expired | error downloading certs        |
 
   @rows @real
-  Scenario Outline: The hardening survives: <scenario>
+  Scenario Outline: On a real cluster: <scenario>
     When the scenario "hardening/<scenario>" is run
     Then the verdict is PASS
 
@@ -34,6 +34,8 @@ Feature: Hardening
       | scenario         |
       | hardened-upgrade |
       | hardened-restore |
+      | key-rotation     |
+      | nodes-removed-and-added |
 
   @rows @real
   Scenario Outline: A mistake: <scenario>
@@ -46,3 +48,20 @@ Feature: Hardening
       | dns-forgotten          | the pod cannot resolve names          |
       | enforced-before-warned | the API server refuses each new one   |
       | role-of-a-controller   | this part of Kubernetes can no longer |
+      | secrets-in-audit-log   | recorded with its content             |
+      | pod-network-cut        | cp-1 to worker-1                      |
+      | key-removed-early      | that only this key can decrypt        |
+      | token-expired          | could not find a JWS signature        |
+      | certificate-key-expired | error downloading certs              |
+
+  @simulated
+  Scenario Outline: An exercise: <scenario>
+    When the scenario "exercises/<scenario>" is run
+    Then the verdict is PASS
+
+    Examples:
+      | scenario                |
+      | health-check            |
+      | certificate-audit       |
+      | etcd-backup-and-restore |
+      | upgrade-planning        |

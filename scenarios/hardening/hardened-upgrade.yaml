@@ -17,5 +17,6 @@ change:
   - use: upgrade-control-planes
   - use: upgrade-nodes
   - use: verify-shop
+  - verify-audit-log: {rotated: true}
   - verify-cluster
 expect: {verdict: pass, api: {longest-gap: 2m}}

@@ -1,9 +1,9 @@
 name: wrong-key-removed-early
 description: >-
   The operator removes the old key before the Secrets are written again.
-cluster: ha
+cluster: single
 version: newest
-workload: {http: 20/s, ledger: 2/s}
+workload: {http: 20/s, ledger: 2/s, replicas: 2}
 change:
   - use: {list: change-encryption-key, name: old, provider: aescbc}
   - add-encryption-key: {name: new}

@@ -13,6 +13,6 @@ steps:
   - apply: {file: ../../clusters/hardening/restricted.yaml}
   - set-pod-security: {namespace: shop, level: restricted, enforce: true}
   - apply: {file: ../../clusters/hardening/policies.yaml}
-  - enable-audit-log: {file: ../../clusters/hardening/audit-policy.yaml, megabytes: 10}
+  - enable-audit-log: {file: ../../clusters/hardening/audit-policy.yaml, megabytes: 1}
   - use: {list: change-encryption-key, name: vault, provider: kms}
   - use: verify-shop

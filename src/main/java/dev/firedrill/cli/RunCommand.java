@@ -18,10 +18,13 @@ import dev.firedrill.run.RunResult;
 import dev.firedrill.run.RunSummary;
 import dev.firedrill.run.cluster.Backends;
 import dev.firedrill.run.phase.StopSignal;
+import dev.firedrill.run.suite.Suite;
 import dev.firedrill.scenario.Scenario;
 import dev.firedrill.scenario.VersionChoice;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -95,6 +98,11 @@ final class RunCommand implements Callable<Integer> {
       description = "Resumes a killed run: the one in RUN_DIR, or the newest of this scenario.")
   private @Nullable Path resume;
 
+  @Option(
+      names = "--without-disasters",
+      description = "Leaves out the \"disasters\" of the scenario, as --hold and --resume do.")
+  private boolean withoutDisasters;
+
   RunCommand(ProjectFiles home, Backends backends, StopSignal stop) {
     this.home = home;
     this.backends = backends;
@@ -116,7 +124,40 @@ final class RunCommand implements Callable<Integer> {
       new DryRun(RunFactory.plan(read, chosen, new Seed(0)), options.reports(home), output).print();
       return ExitCode.OK;
     }
-    Run run = run(preparation, chosen);
+    RunFactory runs = new RunFactory(home, chosen, backups.location(), stop, output::progress);
+    Path below = options.reports(home);
+    Scenario main = resume == null ? preparation.ready(scenario) : preparation.resumable(scenario);
+    if (resume == null) {
+      advice = new ScenarioAdvice(main).lines();
+      advice.forEach(output::progress);
+      announce(main);
+    }
+    List<Scenario> all = new ArrayList<>(List.of(main));
+    if (resume == null && !hold && !withoutDisasters) {
+      all.addAll(preparation.disasters(main));
+    }
+    if (all.size() > 1) {
+      Seed seed =
+          options
+              .seed()
+              .or(main::seed)
+              .orElseGet(() -> new Seed(chosen.clock().now().getEpochSecond()));
+      return output.end(
+          Suite.run(
+              all,
+              each -> {
+                output.progress(
+                    "run %d of %d: %s".formatted(all.indexOf(each) + 1, all.size(), each.name()));
+                RunResult one = runs.fresh(each, Optional.of(seed), below).run(false);
+                signer.accept(one.folder().path());
+                return one;
+              },
+              stop));
+    }
+    Run run =
+        resume == null
+            ? runs.fresh(main, options.seed(), below)
+            : runs.resumed(main, below, resume);
     RunResult result = run.run(hold);
     signer.accept(result.folder().path());
     int exitCode = output.end(RunSummary.of(result));
@@ -163,18 +204,5 @@ final class RunCommand implements Callable<Integer> {
       throw new CommandRefused(List.of(option + ": " + Releases.known().unknown(version)));
     }
     return version;
-  }
-
-  private Run run(RunPrerequisites preparation, Backend chosen) {
-    RunFactory runs = new RunFactory(home, chosen, backups.location(), stop, output::progress);
-    Path below = options.reports(home);
-    if (resume != null) {
-      return runs.resumed(preparation.resumable(scenario), below, resume);
-    }
-    Scenario ready = preparation.ready(scenario);
-    advice = new ScenarioAdvice(ready).lines();
-    advice.forEach(output::progress);
-    announce(ready);
-    return runs.fresh(ready, options.seed(), below);
   }
 }

@@ -3,6 +3,7 @@ package dev.firedrill.commandline;
 import dev.firedrill.model.HostPort;
 import dev.firedrill.ports.Command;
 import dev.firedrill.ports.CommandResult;
+import dev.firedrill.ports.NodeShell;
 import java.util.OptionalLong;
 
 /** The metrics of kube-proxy, which it serves on the loopback address of its node. */
@@ -53,5 +54,24 @@ public final class KubeProxy {
     } catch (NumberFormatException notANumber) {
       return OptionalLong.empty();
     }
+  }
+
+  /**
+   * Removes the iptables rules for NodePorts that a stopped kube-proxy left. Open connections stay.
+   *
+   * @return false if the machine has no such rules
+   */
+  public static boolean closeNodePorts(NodeShell node) {
+    return RequiredCommand.exists(node, "/proc/sys/net/netfilter")
+        && node.run(Command.of("iptables", "-w", "-t", "nat", "-F", "KUBE-NODEPORTS")).succeeded();
+  }
+
+  /** True if the machine still forwards a TCP connection from a NodePort in the default range. */
+  public static boolean forwards(NodeShell node) {
+    return node.run(
+            Command.of("conntrack", "-L", "--dst-nat", "-p", "tcp", "--state", "ESTABLISHED"))
+        .stdout()
+        .lines()
+        .anyMatch(line -> line.matches(".* dport=3[012]\\d{3} .*src=.*"));
   }
 }

@@ -23,6 +23,11 @@ public interface Bootstrap {
    */
   boolean reset(NodeShell node);
 
+  /** The files and folders of Kubernetes that a machine still has after {@link #reset}. */
+  default List<String> leftovers(NodeShell node) {
+    return List.of();
+  }
+
   /** Creates the first control plane node. */
   void initialise(NodeShell first, Topology topology, Version version);
 

@@ -8,6 +8,7 @@ import dev.firedrill.model.Topology;
 import dev.firedrill.model.Version;
 import dev.firedrill.ports.TimeSource;
 import dev.firedrill.release.Releases;
+import dev.firedrill.scenario.ClusterSetup;
 import dev.firedrill.scenario.Scenario;
 import dev.firedrill.scenario.Schedule;
 import java.util.List;
@@ -106,5 +107,10 @@ public interface Backend {
     Map<String, String> reasons = new TreeMap<>(notApplicable());
     reasons.putAll(distribution().with(datastore).notApplicable());
     return reasons;
+  }
+
+  /** The key under which {@link #notApplicable()} would list a keyword of a scenario. */
+  default String keyword(String written) {
+    return written.replace(ClusterSetup.KEYWORD, "");
   }
 }

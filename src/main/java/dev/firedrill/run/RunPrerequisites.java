@@ -6,6 +6,7 @@ import dev.firedrill.model.Topology;
 import dev.firedrill.model.Version;
 import dev.firedrill.release.ComponentSettings;
 import dev.firedrill.release.Releases;
+import dev.firedrill.scenario.ClusterSetup;
 import dev.firedrill.scenario.InvalidFile;
 import dev.firedrill.scenario.Problem;
 import dev.firedrill.scenario.Scenario;
@@ -86,7 +87,15 @@ public final class RunPrerequisites {
    * @throws CommandRefused with all problems of the files and of the backend
    */
   public Scenario ready(String written) {
-    ScenarioDraft draft = draft(written);
+    return ready(draft(written));
+  }
+
+  /** Like {@link #ready}, for the disasters that a scenario lists. */
+  public List<Scenario> disasters(Scenario main) {
+    return ClusterSetup.disasters(main, library).stream().map(this::ready).toList();
+  }
+
+  private Scenario ready(ScenarioDraft draft) {
     List<String> problems = texts(draft.problems());
     List<String> contradictions = contradictions(draft);
     problems.addAll(contradictions);
@@ -213,6 +222,7 @@ public final class RunPrerequisites {
     Map<String, String> reasons = backend.notApplicable(datastore);
     List<String> all =
         draft.keywords().stream()
+            .map(backend::keyword)
             .filter(reasons::containsKey)
             .map(
                 keyword ->

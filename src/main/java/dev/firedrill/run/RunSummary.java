@@ -172,7 +172,8 @@ public record RunSummary(
     return lines;
   }
 
-  private String versionsText() {
+  /** The versions at the start and at the end. */
+  public String versionsText() {
     if (version == null || version.equals(endVersion)) {
       return endVersion;
     }
@@ -190,11 +191,12 @@ public record RunSummary(
   }
 
   /** The measured time as people read it. */
-  String took() {
+  public String took() {
     return tookSeconds == null ? "not measured" : text(tookSeconds);
   }
 
-  private String requestsText() {
+  /** How many requests failed. */
+  public String requestsText() {
     if (requests == null || failedRequests == null) {
       return "not measured";
     }
@@ -235,7 +237,8 @@ public record RunSummary(
         : "FAIL, but no finding contains the expected reason \"%s\"".formatted(expectedReason);
   }
 
-  private static String text(double seconds) {
+  /** Seconds as people read them. */
+  public static String text(double seconds) {
     return DisplayText.precise(Duration.ofMillis(Math.round(seconds * 1000)));
   }
 

@@ -90,7 +90,7 @@ final class FaultReader {
         .read("fault \"" + name + "\"", found.parameters(), fields, Scope.top(Map.of()))
         .map(
             given -> {
-              keywords.accept(Keywords.of(found.name(), given.written()));
+              keywords.accept(ScenarioDraft.keywordsOf(found.name(), given.written()));
               return new PlannedFault(found, given.arguments(), given.written());
             })
         .filter(planned -> isPossible(planned, item));

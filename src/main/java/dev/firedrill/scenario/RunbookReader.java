@@ -48,7 +48,19 @@ final class RunbookReader {
     Optional<YamlValue> change = top.find("change");
     List<Scope> hops = hops(journey, change, named);
     Scope scope = hops.isEmpty() ? Scope.top(named) : hops.get(0);
-    List<PlannedStep> steps = new ArrayList<>(steps(scope, Phase.BEFORE, before));
+    List<PlannedStep> steps = new ArrayList<>();
+    top.find(ClusterSetup.AGE)
+        .flatMap(item -> item.as(ClusterSetup::aging))
+        .ifPresent(
+            step -> {
+              steps.add(step);
+              keywords.add(step.definition().name());
+            });
+    steps.addAll(steps(scope, Phase.CREATE, top.find("setup")));
+    steps.addAll(steps(scope, Phase.BEFORE, before));
+    ClusterSetup.check(top, library);
+    // Only checked here: they run in the disasters.
+    steps(scope, Phase.AFTER, top.find(ClusterSetup.AFTER));
     Optional<YamlValue> recovery = top.find("recovery");
     Optional<YamlValue> after = top.find("after");
     if (change.isPresent() == fault.isPresent()) {
@@ -124,7 +136,9 @@ final class RunbookReader {
   private List<PlannedStep> planned(List<StepCall> calls, Phase phase) {
     List<PlannedStep> steps = new ArrayList<>();
     for (StepCall call : calls) {
-      keywords.addAll(Keywords.of(call.definition().name(), call.written()));
+      ScenarioDraft.keywordsOf(call.definition().name(), call.written())
+          .forEach(
+              word -> keywords.add(phase == Phase.CREATE ? ClusterSetup.KEYWORD + word : word));
       call.arguments().values().values().stream()
           .filter(Version.class::isInstance)
           .map(Version.class::cast)

@@ -2,7 +2,10 @@ package dev.firedrill.scenario;
 
 import dev.firedrill.model.Topology;
 import dev.firedrill.model.Version;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -41,5 +44,18 @@ public record ScenarioDraft(
       throw new InvalidFile(problems);
     }
     return scenario;
+  }
+
+  /**
+   * The keywords of a step or fault: {@code name}, {@code name.argument}, {@code
+   * name.argument.value}.
+   */
+  static List<String> keywordsOf(String name, Map<String, String> written) {
+    List<String> keywords = new ArrayList<>(List.of(name));
+    written.forEach(
+        (argument, value) ->
+            Collections.addAll(
+                keywords, name + "." + argument, name + "." + argument + "." + value));
+    return keywords;
   }
 }

@@ -49,7 +49,15 @@ public final class ScenarioFile {
   /** Reads a scenario file and all files that it uses, and checks them. Starts nothing. */
   public static ScenarioDraft read(Path file, ScenarioLibrary library) {
     ScenarioFile reading = new ScenarioFile(file, library);
-    Optional<Scenario> scenario = reading.top().flatMap(reading::scenario);
+    return draft(reading, YamlFile.text(file, reading.problems));
+  }
+
+  static ScenarioDraft read(Path file, String text, ScenarioLibrary library) {
+    return draft(new ScenarioFile(file, library), Optional.of(text));
+  }
+
+  private static ScenarioDraft draft(ScenarioFile reading, Optional<String> text) {
+    Optional<Scenario> scenario = reading.top(text).flatMap(reading::scenario);
     return new ScenarioDraft(
         reading.problems.isEmpty() ? scenario.orElse(null) : null,
         reading.topology,
@@ -59,8 +67,7 @@ public final class ScenarioFile {
   }
 
   /** The keys of the file, with the versions that the library chooses. */
-  private Optional<YamlMapping> top() {
-    Optional<String> text = YamlFile.text(file, problems);
+  private Optional<YamlMapping> top(Optional<String> text) {
     Optional<YamlMapping> written = text.flatMap(this::fields);
     if (written.isEmpty()) {
       return written;

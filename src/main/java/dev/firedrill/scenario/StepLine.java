@@ -45,7 +45,8 @@ public record StepLine(
           for (StepReader.StepCall call :
               new StepReader(library, new NodeSelector(topology))
                   .read(List.of(item), Scope.top(Map.of("version", given, "to", given)))) {
-            requireSupport(Keywords.of(call.definition().name(), call.written()), item);
+            requireSupport(
+                ScenarioDraft.keywordsOf(call.definition().name(), call.written()), item);
             steps.add(
                 PlannedStep.of(
                     steps.size() + 1, phase, call.definition(), call.arguments(), call.written()));

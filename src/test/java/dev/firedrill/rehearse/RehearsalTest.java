@@ -11,8 +11,10 @@ import dev.firedrill.distribution.kubeadm.KubeadmDistribution;
 import dev.firedrill.model.Version;
 import dev.firedrill.rehearse.RehearsalResult.Answer;
 import dev.firedrill.rehearse.objects.ServedKinds;
+import dev.firedrill.review.AuditedRequests;
 import dev.firedrill.review.Finding;
 import dev.firedrill.review.Finding.Severity;
+import dev.firedrill.review.ObjectChange;
 import dev.firedrill.run.ScratchRun;
 import io.fabric8.kubernetes.api.model.authentication.TokenRequest;
 import io.fabric8.kubernetes.client.Config;
@@ -160,5 +162,24 @@ class RehearsalTest {
       }
     }
     return versions;
+  }
+
+  @Test
+  void policies_without_dns_are_refused_and_the_complete_ones_pass() throws IOException {
+    assertThat(reviewed("policies.yaml").answer()).isEqualTo(Answer.YES);
+    ReviewResult wrong = reviewed("policies-without-dns.yaml");
+    assertThat(wrong.answer()).isEqualTo(Answer.NO);
+    assertThat(wrong.findings().toString()).contains("DNS");
+  }
+
+  private static ReviewResult reviewed(String change) throws IOException {
+    Path folder = Path.of("clusters/hardening");
+    return ClusterRehearsal.of(List.of(folder.resolve("shop.yaml")))
+        .on(3, TO)
+        .review(programs, List.of(TO), new MonotonicTimeSource())
+        .rehearse(
+            new ObjectChange(
+                ClusterRehearsal.of(List.of(folder.resolve(change))).objects(), List.of()),
+            AuditedRequests.NONE);
   }
 }

@@ -296,7 +296,8 @@ class ScenarioFileTest {
             "test.yaml:5: workload.rate: unknown key; there are http, ledger, replicas,"
                 + " manifests",
             "test.yaml:6: colour: unknown key; there are name, description, row, cluster,"
-                + " version, to, drain-options, workload, fault, before, change, recovery, after,"
+                + " version, to, drain-options, workload, fault, before, change,"
+                + " certificates-left, setup, disasters, after-each-disaster, recovery, after,"
                 + " settle, recovered-within, converge, expect, schedule",
             "test.yaml:8: change[0].drian: unknown step \"drian\"; did you mean \"drain\"?",
             "test.yaml:9: change[1]: step \"drain\" needs \"node\" (a node)",

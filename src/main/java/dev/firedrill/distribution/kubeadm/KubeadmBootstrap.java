@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Creates clusters with {@code kubeadm init} and {@code kubeadm join}. Secrets are written to a
@@ -51,9 +52,32 @@ final class KubeadmBootstrap implements Bootstrap {
         RequiredCommand.exists(node, NodeFiles.on(node).pki() + "/ca.crt") || isBegun(node);
     if (begun) {
       RequiredCommand.run(node, Kubeadm.reset());
+      // The bridge keeps the old pod subnet, with which no pod starts after the next join.
+      if (RequiredCommand.exists(node, "/sys/class/net/cni0")) {
+        RequiredCommand.run(node, Command.of("ip", "link", "delete", "cni0"));
+      }
       RequiredCommand.run(node, RequiredCommand.remove(JOINED));
     }
     return begun;
+  }
+
+  @Override
+  public List<String> leftovers(NodeShell node) {
+    return Stream.of(
+            KubeadmFiles.KUBERNETES,
+            KubeadmFiles.KUBERNETES + "/pki",
+            KubeadmFiles.MANIFESTS,
+            NodeFiles.DEFAULT_DATA,
+            "/etc/cni/net.d",
+            "/root/.kube")
+        .flatMap(
+            folder ->
+                node.run(Command.of("ls", folder))
+                    .stdout()
+                    .lines()
+                    .filter(name -> !name.matches("pki|manifests"))
+                    .map(name -> folder + "/" + name))
+        .toList();
   }
 
   private static boolean isBegun(NodeShell node) {

@@ -113,9 +113,9 @@ final class HardeningSteps {
           new StepDefinition(
               "verify-audit-log",
               "proves that a request is logged, without the content of a Secret",
-              List.of(flag("absent")),
+              List.of(flag("absent"), flag("rotated")),
               StepEffect.READ,
-              a -> new VerifyAuditLog(a.flag("absent"))),
+              a -> new VerifyAuditLog(a.flag("absent"), a.flag("rotated"))),
           new StepDefinition(
               "install-kms-plugin",
               "starts a KMS v2 plugin for rehearsals",

@@ -1,5 +1,6 @@
 package dev.firedrill.operations.cluster;
 
+import dev.firedrill.commandline.KubeProxy;
 import dev.firedrill.model.EtcdMember;
 import dev.firedrill.model.NodeName;
 import dev.firedrill.operations.core.NodeObjects;
@@ -8,7 +9,12 @@ import dev.firedrill.operations.core.OperationContext;
 import dev.firedrill.operations.core.OperationFailed;
 import dev.firedrill.operations.etcd.EtcdMembers;
 import dev.firedrill.operations.node.DrainedNode;
+import dev.firedrill.ports.NodeShell;
+import dev.firedrill.wait.Condition;
+import dev.firedrill.wait.Poll;
+import dev.firedrill.wait.WaitTimeout;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,8 +47,14 @@ public record ResetNode(NodeName name) implements Operation {
       requireOtherMembers(context);
     }
     boolean reset = context.distribution().bootstrap().reset(context.shell(name));
+    String cut = reset ? closeNodePorts(context) : "";
     NodeObjects.delete(client, name);
-    return reset ? "node " + name + " is removed" : "node " + name + " was already removed";
+    List<String> left = context.distribution().bootstrap().leftovers(context.shell(name));
+    return "node "
+        + name
+        + (reset ? " is removed" : " was already removed")
+        + cut
+        + (left.isEmpty() ? "" : "; the machine keeps " + String.join(", ", left));
   }
 
   private void requireOtherMembers(OperationContext context) {
@@ -64,6 +76,24 @@ public record ResetNode(NodeName name) implements Operation {
           "healthy etcd members on all other nodes",
           "unhealthy members on " + others,
           "repair these members first, see docs/recover-etcd.md; nothing was changed");
+    }
+  }
+
+  /** Without the Node object, other nodes have no route for the answers to these connections. */
+  private String closeNodePorts(OperationContext context) {
+    NodeShell shell = context.shell(name);
+    try {
+      if (KubeProxy.closeNodePorts(shell)) {
+        context.await(
+            new Condition<>(
+                "closed",
+                "the connections through node " + name,
+                () -> Poll.when(!KubeProxy.forwards(shell), () -> "open")),
+            Duration.ofSeconds(90));
+      }
+      return "";
+    } catch (WaitTimeout open) {
+      return "; connections through its NodePorts were still open after 90 s";
     }
   }
 }

@@ -10,6 +10,7 @@ import dev.firedrill.review.ObjectSet;
 import dev.firedrill.review.Review;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -39,7 +40,13 @@ public record CheckCapacity() implements Operation {
           "add capacity before the next drain");
     }
     return StepAdvice.append(
-        "requested CPU, memory and pods: " + review.tables().get(0).rows(),
+        "requested CPU, memory and pods: "
+            + review.tables().get(0).rows().stream()
+                .map(
+                    row ->
+                        "%s (%s)"
+                            .formatted(String.join(", ", row.subList(1, row.size())), row.get(0)))
+                .collect(Collectors.joining("; ")),
         review.sentences(Severity.NOTE));
   }
 }

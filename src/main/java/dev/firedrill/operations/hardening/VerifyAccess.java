@@ -3,12 +3,10 @@ package dev.firedrill.operations.hardening;
 import dev.firedrill.operations.core.Operation;
 import dev.firedrill.operations.core.OperationContext;
 import dev.firedrill.operations.core.OperationFailed;
-import dev.firedrill.review.ApiObject;
 import dev.firedrill.review.Permission;
 import dev.firedrill.review.Subject;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Pattern;
 
 /** Asks the API server whether a user may do something, as {@code kubectl auth can-i} does. */
@@ -29,10 +27,11 @@ public record VerifyAccess(String user, Permission permission, boolean refused)
         group.isEmpty()
             ? "/api/v1"
             : "/apis/"
-                + ApiObject.parse(Objects.requireNonNullElse(client.raw("/apis/" + group), "{}"))
-                    .json()
-                    .at("/preferredVersion/groupVersion")
-                    .asText(group);
+                + client.getApiGroups().getGroups().stream()
+                    .filter(each -> each.getName().equals(group))
+                    .map(each -> each.getPreferredVersion().getGroupVersion())
+                    .findFirst()
+                    .orElse(group);
     // A misspelled resource would be refused too.
     if (!String.valueOf(client.raw(version))
         .matches("(?s).*\"name\": ?\"%s\".*".formatted(Pattern.quote(permission.resource())))) {

@@ -7,11 +7,12 @@ import dev.firedrill.ports.Command;
 import dev.firedrill.ports.NodeShell;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Creates a Secret through each API server. Its log must have the request, and not the content. */
-public record VerifyAuditLog(boolean absent) implements Operation {
+public record VerifyAuditLog(boolean absent, boolean rotated) implements Operation {
   @Override
   public List<String> changes() {
     return List.of("temporary Secrets test the audit log");
@@ -38,8 +39,33 @@ public record VerifyAuditLog(boolean absent) implements Operation {
                           ? "recorded with its content"
                           : "recorded without its content",
               "run enable-audit-log with a policy whose first rule gives Secrets the level Metadata"));
+      if (rotated) {
+        results.add(
+            Proof.await(
+                context,
+                "the audit log on " + node,
+                "rotated",
+                () -> files(context, node) > 1 ? "rotated" : "one file or none",
+                "run enable-audit-log with fewer megabytes, or check later"));
+      }
     }
     return String.join("; ", results);
+  }
+
+  private static long files(OperationContext context, NodeName node) {
+    NodeShell shell = context.shell(node);
+    return context.distribution().auditLog().file(shell).map(Path::of).stream()
+        .flatMap(
+            file ->
+                shell
+                    .run(Command.of("ls", file.getParent().toString()))
+                    .stdout()
+                    .lines()
+                    .filter(
+                        name ->
+                            name.startsWith(
+                                file.getFileName().toString().replaceFirst("\\.\\w+$", ""))))
+        .count();
   }
 
   /** Also searches the rotated files. */

@@ -14,10 +14,10 @@ import dev.firedrill.verdict.Outcome;
  * @param details the backend, the seed and the start
  * @param simulated true if no real cluster was used
  */
-record RecoveryHeader(Outcome outcome, String sentence, String details, boolean simulated) {
+public record RecoveryHeader(Outcome outcome, String sentence, String details, boolean simulated) {
 
   /** Writes the header; the elements html, body and main stay open. */
-  void write(Markup page) {
+  public void write(Markup page) {
     VerdictBadge badge = VerdictBadge.of(outcome);
     page.raw("<!doctype html>\n").open("html", "lang", "en");
     Page.head(page, badge.text() + ": certified recoveries", badge.text() + ": " + sentence);

@@ -75,7 +75,6 @@ public final class SimulatedBackend implements Backend {
     List.of(
             "apply",
             "delete",
-            "verify-access",
             "set-pod-security",
             "verify-pod-security",
             "install-policy-engine",
@@ -89,6 +88,16 @@ public final class SimulatedBackend implements Backend {
             name -> reasons.put(name, "only a real cluster can show this; add --backend kubeadm"));
     reasons.putAll(distribution.notApplicable());
     return reasons;
+  }
+
+  /** Under {@code setup}, these steps only store a setting. The simulator does not enforce it. */
+  @Override
+  public String keyword(String written) {
+    String step = Backend.super.keyword(written);
+    return step.matches("apply|set-pod-security|enable-audit-log")
+            && !distribution.notApplicable().containsKey(step)
+        ? written
+        : step;
   }
 
   @Override

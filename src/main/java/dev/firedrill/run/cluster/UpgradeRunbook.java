@@ -1,5 +1,6 @@
 package dev.firedrill.run.cluster;
 
+import dev.firedrill.history.Observation.Phase;
 import dev.firedrill.model.NodeName;
 import dev.firedrill.model.StepPurpose;
 import dev.firedrill.model.Topology;
@@ -137,6 +138,9 @@ public final class UpgradeRunbook {
     if (scenario.load().httpPerSecond() + scenario.load().ledgerPerSecond() > 0
         || !scenario.manifests().isEmpty()) {
       reasons.add("contains a workload. Remove \"workload\": your cluster has its own");
+    }
+    if (scenario.steps().stream().anyMatch(step -> step.phase() == Phase.CREATE)) {
+      reasons.add("sets up a new cluster. Remove \"setup\" and \"certificates-left\"");
     }
     reasons.addAll(incomplete(scenario, present));
     if (!reasons.isEmpty()) {

@@ -203,4 +203,10 @@ class UpgradeRunbookTest {
             .replaceFirst("workload:.*", ""));
     assertThat(of("single").rehearsed(file, Version.parse("v1.35.12")).steps()).isNotEmpty();
   }
+
+  @Test
+  void a_runbook_cannot_age_the_certificates_of_an_existing_cluster() throws IOException {
+    assertThatThrownBy(() -> of("ha").rehearsed(written("certificates-left: 9d"), FROM))
+        .hasMessageContaining("sets up a new cluster");
+  }
 }

@@ -43,6 +43,10 @@ final class AccessReviews {
    * @param loaded false while RBAC is not loaded yet
    */
   Optional<ApiReply> answer(ApiRequest request, User user, boolean loaded) {
+    if (request.method().equals("POST")
+        && request.path().equals("/apis/" + ACCESS + "/subjectaccessreviews")) {
+      return Optional.of(ofAnother(Json.object(request.body()), user, loaded));
+    }
     boolean access = request.path().equals("/apis/" + ACCESS + "/selfsubjectaccessreviews");
     boolean identity = request.path().equals("/apis/" + IDENTITY + "/selfsubjectreviews");
     if (!request.method().equals("POST") || !(access || identity)) {
@@ -62,6 +66,20 @@ final class AccessReviews {
       user.groups().forEach(who.putArray("groups")::add);
     }
     return Optional.of(new ApiReply(201, "application/json", Json.bytes(review)));
+  }
+
+  private ApiReply ofAnother(ObjectNode review, User caller, boolean loaded) {
+    Resource reviews =
+        new Resource("authorization.k8s.io", "v1", "subjectaccessreviews", "", false, "");
+    authorization.check(
+        new Authorization.Question(caller, "create", new Target(reviews, "", "", ""), ""), loaded);
+    JsonNode spec = review.path("spec");
+    User other =
+        new User(
+            spec.path("user").asText(),
+            spec.path("groups").valueStream().map(JsonNode::asText).toList());
+    review.putObject("status").put("allowed", isAllowed(question(spec, other), loaded));
+    return new ApiReply(201, "application/json", Json.bytes(review));
   }
 
   private boolean isAllowed(Authorization.Question asked, boolean loaded) {
