@@ -13,3 +13,5 @@ images:
   v1.29.15: {etcd: 3.5.16-0, coredns: v1.11.1, pause: "3.9"}
 k3s:
   v1.29.4+k3s1: {etcd: 3.5.9, coredns: v1.10.1, pause: "3.6"}
+rke2:
+  v1.29.4+rke2r1: {etcd: 3.5.9, coredns: v1.11.1, pause: "3.6"}

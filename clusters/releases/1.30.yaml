@@ -10,6 +10,8 @@ images:
   v1.30.14: {etcd: 3.5.15-0, coredns: v1.11.3, pause: "3.9"}
 k3s:
   v1.30.3+k3s1: {etcd: 3.5.13, coredns: v1.10.1, pause: "3.6"}
+rke2:
+  v1.30.4+rke2r1: {etcd: 3.5.13, coredns: v1.11.1, pause: "3.6"}
 removed:
   flags:
     kubelet: [azure-container-registry-config]

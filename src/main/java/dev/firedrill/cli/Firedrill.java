@@ -1,5 +1,6 @@
 package dev.firedrill.cli;
 
+import dev.firedrill.cli.eks.EksCommand;
 import dev.firedrill.run.Build;
 import dev.firedrill.run.CommandRefused;
 import dev.firedrill.run.ExitCode;
@@ -94,6 +95,7 @@ public final class Firedrill implements Runnable {
     line.addSubcommand(new VersionsCommand(home, backends));
     line.addSubcommand(new RunCommand(home, backends, stop));
     line.addSubcommand(new CertifyCommand(home, backends, stop));
+    line.addSubcommand(new CompareCommand(home, stop));
     line.addSubcommand(new ExploreCommand(home, backends, stop));
     line.addSubcommand(new MutateCommand(home, backends, stop));
     line.addSubcommand(new BenchCommand(home, backends, stop));
@@ -111,6 +113,7 @@ public final class Firedrill implements Runnable {
     line.addSubcommand(new BackupCommand());
     line.addSubcommand(new VerifyBackupCommand());
     line.addSubcommand(new UpgradeCommand(home, stop));
+    line.addSubcommand(EksCommand.of(home));
     line.addSubcommand(new CleanCommand());
     line.addSubcommand(new EngineCommand(home));
     line.addSubcommand(new ImagesCommand(home));

@@ -2,6 +2,7 @@ package dev.firedrill.cli;
 
 import dev.firedrill.backend.containers.images.BuildRefused;
 import dev.firedrill.backend.containers.images.ImageBuild;
+import dev.firedrill.backend.containers.images.ImageSources;
 import dev.firedrill.backend.containers.images.ImageState;
 import dev.firedrill.backend.containers.images.StepFailed;
 import dev.firedrill.backend.remote.MonotonicTimeSource;
@@ -68,19 +69,25 @@ public final class ImagesCommand implements Runnable {
               description =
                   "Also compiles kind, for \"bench cluster --against kind\". Without"
                       + " a version, builds only kind.")
-          boolean kind) {
+          boolean kind,
+      @Option(
+              names = "--programs",
+              paramLabel = "DIR",
+              description =
+                  "The downloaded files of RKE2 releases, in DIR/VERSION. See docs/rke2.md.")
+          Path programs) {
+    ImageBuild build = new ImageBuild(new ImageSources(sources, programs), ImageBuild.cache());
     PrintWriter out = spec.commandLine().getOut();
     List<String> wanted = versions == null ? new ArrayList<>() : versions;
     return reporting(
         () -> {
           boolean images = !kind || !wanted.isEmpty();
           if (dryRun) {
-            plan(images, wanted, kind).forEach(out::println);
+            plan(build, images, wanted, kind).forEach(out::println);
             return;
           }
           if (images) {
-            ImageBuild.of(sources)
-                .build(wanted, renew, new PrintedProgress(out, new MonotonicTimeSource()));
+            build.build(wanted, renew, new PrintedProgress(out, new MonotonicTimeSource()));
           }
           if (kind) {
             ImageBuild.of(sources).buildKind(new PrintedProgress(out, new MonotonicTimeSource()));
@@ -88,8 +95,9 @@ public final class ImagesCommand implements Runnable {
         });
   }
 
-  private List<String> plan(boolean images, List<String> versions, boolean kind) {
-    ImageBuild build = ImageBuild.of(sources);
+  private static List<String> plan(
+      ImageBuild build, boolean images, List<String> versions, boolean kind) {
+
     List<String> plan = new ArrayList<>(images ? build.planned(versions) : List.of());
     if (kind && build.kind().isEmpty()) {
       plan.add("compile kind");

@@ -1,6 +1,7 @@
 package dev.firedrill.cli;
 
 import dev.firedrill.cli.options.Output;
+import dev.firedrill.eks.run.EksSimulation;
 import dev.firedrill.model.DurationText;
 import dev.firedrill.model.RecoveryObjective;
 import dev.firedrill.model.Version;
@@ -76,6 +77,10 @@ final class ListCommand implements Callable<Integer> {
     objectives.forEach(line -> output.line(line.text()));
     output.line("Backends, for \"--backend\"");
     found.forEach(line -> output.line(line.text()));
+    output.line(
+        row(
+            EksSimulation.BACKEND,
+            "only for \"run\" with a file of scenarios/eks, for example: run eks/upgrade"));
     return ExitCode.OK;
   }
 

@@ -56,7 +56,7 @@ final class MutateCommand implements Callable<Integer> {
   @Option(
       names = "--backend",
       paramLabel = "NAME",
-      description = "simulated or simulated-k3s (default: ${DEFAULT-VALUE}).")
+      description = "simulated, simulated-k3s or simulated-rke2 (default: ${DEFAULT-VALUE}).")
   private String backend = "simulated";
 
   MutateCommand(ProjectFiles home, Backends backends, StopSignal stop) {
@@ -70,7 +70,8 @@ final class MutateCommand implements Callable<Integer> {
     Backend chosen = backends.named(backend);
     if (!chosen.simulated()) {
       throw new CommandRefused(
-          List.of("--backend: expected simulated or simulated-k3s, found " + backend));
+          List.of(
+              "--backend: expected simulated, simulated-k3s or simulated-rke2, found " + backend));
     }
     Scenario ready = new RunPrerequisites(home, chosen).ready(scenario);
     if (!ready.expected().pass()) {

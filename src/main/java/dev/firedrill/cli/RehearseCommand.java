@@ -5,6 +5,7 @@ import dev.firedrill.backend.containers.images.ImageSources;
 import dev.firedrill.backend.remote.KubeconfigFile;
 import dev.firedrill.backend.remote.MonotonicTimeSource;
 import dev.firedrill.backend.twin.TwinPrograms;
+import dev.firedrill.cli.options.CopyOptions;
 import dev.firedrill.cli.options.OptionValue;
 import dev.firedrill.cli.options.Output;
 import dev.firedrill.cli.options.ReviewOptions;
@@ -34,7 +35,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -78,33 +78,6 @@ final class RehearseCommand implements Callable<Integer> {
     private List<Path> files = List.of();
   }
 
-  /** Changes of the copy before the rehearsal. */
-  static final class Changes {
-    @Option(
-        names = "--without-node",
-        paramLabel = "NODE",
-        description = "Rehearses the cluster after the loss of this node.")
-    private List<String> nodes = List.of();
-
-    @Option(
-        names = "--node-loss-in-zone",
-        paramLabel = "ZONE",
-        description = "Rehearses the cluster after the loss of all nodes in this zone.")
-    private List<String> zones = List.of();
-
-    @Option(
-        names = "--replicas",
-        paramLabel = "NAMESPACE/NAME=N",
-        description = "Gives a Deployment or StatefulSet another number of pods.")
-    private Map<String, Integer> replicas = Map.of();
-
-    @Option(
-        names = "--surge",
-        paramLabel = "N",
-        description = "Adds this number of worker nodes before the first drain.")
-    private int surge;
-  }
-
   @Mixin private Output output = new Output();
   @Mixin private ReviewOptions reviews = new ReviewOptions();
 
@@ -112,7 +85,7 @@ final class RehearseCommand implements Callable<Integer> {
   private Source source = new Source();
 
   @ArgGroup(exclusive = false, heading = "What if:%n")
-  private Changes changes = new Changes();
+  private CopyOptions changes = new CopyOptions();
 
   @Option(
       names = "--context",
@@ -197,8 +170,8 @@ final class RehearseCommand implements Callable<Integer> {
       read.save(save, withValues);
       output.progress("%d objects written to %s".formatted(read.size(), save));
     }
-    WhatIf whatIf = new WhatIf(changes.nodes, changes.zones, changes.replicas, changes.surge);
-    ClusterRehearsal cluster = orRefused(() -> read.after(whatIf));
+    WhatIf whatIf = changes.whatIf();
+    ClusterRehearsal cluster = orRefused(() -> read.after(whatIf).with(changes.eks()));
     List<Version> pinned =
         new ImageSources(home.path().resolve("clusters/images")).pinnedVersions();
     if (review.isPresent()) {
@@ -223,7 +196,8 @@ final class RehearseCommand implements Callable<Integer> {
     if (nodes < 1) {
       problems.add("--nodes: %d is not possible; expected at least 1".formatted(nodes));
     }
-    if (changes.surge < 0 || changes.replicas.values().stream().anyMatch(number -> number < 0)) {
+    if (changes.whatIf().surge() < 0
+        || changes.whatIf().replicas().values().stream().anyMatch(number -> number < 0)) {
       problems.add("--surge, --replicas: expected 0 or more");
     }
     if (source.kubeconfig != null && !Files.isReadable(source.kubeconfig)) {

@@ -1,5 +1,6 @@
 package dev.firedrill.cli;
 
+import dev.firedrill.cli.eks.EksScenarioRun;
 import dev.firedrill.cli.options.OptionValue;
 import dev.firedrill.cli.options.Output;
 import dev.firedrill.cli.options.RunOptions;
@@ -30,8 +31,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code firedrill run}: runs a scenario. */
 @Command(
@@ -44,6 +47,7 @@ final class RunCommand implements Callable<Integer> {
   private final Backends backends;
   private final StopSignal stop;
 
+  @Spec private CommandSpec spec;
   @Mixin private Output output = new Output();
 
   @Mixin private RunOptions options = new RunOptions();
@@ -113,6 +117,10 @@ final class RunCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    EksScenarioRun eks = new EksScenarioRun(home, options, output);
+    if (eks.isFor(scenario)) {
+      return eks.call(scenario, spec.commandLine().getParseResult());
+    }
     backups.location().check();
     Consumer<Path> signer = options.signer();
     Backend named = options.backend(backends);

@@ -25,7 +25,7 @@ record ScenarioAdvice(Scenario scenario) {
                 .filter(Objects::nonNull)
                 .map(Version::parse))
         .distinct()
-        .filter(version -> !Releases.isK3s(version))
+        .filter(version -> Releases.isKubeadm(version))
         .forEach(version -> newerThanKnown(version).ifPresent(lines::add));
     boolean upgrades =
         scenario.steps().stream()

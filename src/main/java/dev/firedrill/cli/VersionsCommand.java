@@ -62,17 +62,19 @@ final class VersionsCommand implements Callable<Integer> {
         ROW.formatted("MINOR", "PATCH RELEASES", "SUPPORTED UNTIL", "ETCD", "REAL CLUSTERS"));
     rows.values().forEach(row -> output.line(row.text()));
     output.line("A simulated cluster can have any patch release of these minor versions.");
-    output.line(
-        "Clusters with k3s (--backend simulated-k3s or k3s) can have "
-            + k3s()
-            + ", and other patch releases of these minor versions.");
+    for (String name : List.of("k3s", "rke2")) {
+      output.line(
+          "Clusters with %1$s (--backend simulated-%1$s or %1$s) can have ".formatted(name)
+              + releases(name)
+              + ", and other patch releases of these minor versions.");
+    }
     output.line("\"./firedrill images build VERSION\" makes a version available to real clusters.");
     return ExitCode.OK;
   }
 
-  private String k3s() {
-    Path k3s = home.path().resolve("distributions").resolve("k3s");
-    return ReleaseNames.read(k3s.resolve("releases.properties")).stands().values().stream()
+  private String releases(String distribution) {
+    Path folder = home.path().resolve("distributions").resolve(distribution);
+    return ReleaseNames.read(folder.resolve("releases.properties")).stands().values().stream()
         .sorted()
         .map(Version::toString)
         .collect(Collectors.joining(", "));

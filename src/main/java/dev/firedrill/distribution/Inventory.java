@@ -34,4 +34,9 @@ public interface Inventory {
    * @param keep receives a unique name and the text of each log
    */
   void readLogs(NodeShell node, BiConsumer<String, String> keep);
+
+  /** True if each node runs kube-proxy without a DaemonSet. */
+  default boolean startsKubeProxy() {
+    return inside().containsKey(Component.KUBE_PROXY);
+  }
 }

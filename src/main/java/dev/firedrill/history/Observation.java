@@ -47,6 +47,7 @@ import java.util.Objects;
   @Type(value = BackupObservation.BackupTaken.class, name = "backup-taken"),
   @Type(value = BackupObservation.BackupRead.class, name = "backup-read"),
   @Type(value = StateSeen.class, name = "state-seen"),
+  @Type(value = ManagedClusterSeen.class, name = "managed-cluster-seen"),
   @Type(value = AuditFailed.class, name = "audit-failed"),
   @Type(value = ServiceAnswered.class, name = "service-answered"),
   @Type(value = SettingSeen.class, name = "setting-seen"),

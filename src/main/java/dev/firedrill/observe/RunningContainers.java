@@ -56,6 +56,9 @@ final class RunningContainers {
     String name = image.contains("@") ? image.substring(0, image.indexOf('@')) : image;
     int colon = name.lastIndexOf(':');
     boolean tagged = colon > name.lastIndexOf('/') && !name.startsWith("sha256:");
-    return tagged ? Optional.of(name.substring(colon + 1)) : Optional.empty();
+    // A tag cannot contain a plus sign: v1.30.4-rke2r1-build20240815 is v1.30.4+rke2r1.
+    return tagged
+        ? Optional.of(name.substring(colon + 1).replaceFirst("-(\\w+)-build\\d+$", "+$1"))
+        : Optional.empty();
   }
 }

@@ -30,8 +30,14 @@ import java.util.stream.Collectors;
 public final class ClusterRehearsal {
 
   private final ClusterObjects cluster;
+  private final EksUpdates eks;
 
   private ClusterRehearsal(ClusterObjects cluster) {
+    this(cluster, EksUpdates.DEFAULT);
+  }
+
+  private ClusterRehearsal(ClusterObjects cluster, EksUpdates eks) {
+    this.eks = eks;
     this.cluster = cluster;
   }
 
@@ -84,7 +90,7 @@ public final class ClusterRehearsal {
    * @throws IllegalArgumentException if the cluster lacks something that is named there
    */
   public ClusterRehearsal after(WhatIf change) {
-    return new ClusterRehearsal(change.of(cluster));
+    return new ClusterRehearsal(change.of(cluster), eks);
   }
 
   /**
@@ -174,7 +180,7 @@ public final class ClusterRehearsal {
   /** The newest release of the minor version that can be compiled, or the wanted one. */
   private static Version release(Version wanted, List<Version> pinned) {
     return pinned.stream()
-        .filter(each -> each.minorsAhead(wanted) == 0 && !Releases.isK3s(each))
+        .filter(each -> each.minorsAhead(wanted) == 0 && Releases.isKubeadm(each))
         .max(Comparator.naturalOrder())
         .orElse(wanted);
   }
@@ -186,7 +192,7 @@ public final class ClusterRehearsal {
       TimeSource time,
       Function<Cluster, OperationContext> contexts,
       Consumer<String> progress) {
-    return new Rehearsal(programs, time, contexts, progress).run(cluster, versions);
+    return new Rehearsal(programs, time, contexts, progress).run(cluster, versions, eks);
   }
 
   /** The objects. */
@@ -201,5 +207,18 @@ public final class ClusterRehearsal {
    */
   public CopyReview review(TwinPrograms programs, List<Version> pinned, TimeSource time) {
     return new CopyReview(cluster, programs, releases(programs, version(), pinned).get(0), time);
+  }
+
+  /**
+   * Returns the same cluster with the settings of its EKS node groups.
+   *
+   * @throws IllegalArgumentException with all settings that do not fit the cluster
+   */
+  public ClusterRehearsal with(EksUpdates updates) {
+    List<String> problems = updates.problems(cluster);
+    if (!problems.isEmpty()) {
+      throw new IllegalArgumentException(String.join("\n", problems));
+    }
+    return new ClusterRehearsal(cluster, updates);
   }
 }

@@ -3,6 +3,7 @@ package dev.firedrill.rehearse;
 import dev.firedrill.model.NodeName;
 import dev.firedrill.model.Version;
 import dev.firedrill.operations.core.Attempt;
+import dev.firedrill.operations.core.NodeObjects;
 import dev.firedrill.operations.core.OperationContext;
 import dev.firedrill.operations.node.DrainOptions;
 import dev.firedrill.operations.node.PodRemoval;
@@ -17,6 +18,7 @@ import dev.firedrill.wait.Poll;
 import dev.firedrill.wait.WaitTimeout;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.readiness.Readiness;
@@ -59,7 +61,15 @@ final class NodeWalk {
   List<DrainedNode> walk(List<ApiObject> nodes, Version to) {
     List<DrainedNode> drained = new ArrayList<>();
     for (ApiObject node : nodes) {
-      DrainedNode result = upgrade(node, to);
+      DrainedNode result =
+          upgrade(
+                  List.of(node),
+                  name -> {
+                    setKubeletVersion(name, to);
+                    new Uncordon(name).run(context);
+                  },
+                  findings::add)
+              .get(0);
       drained.add(result);
       progress.accept(
           "node %d of %d: %s %s"
@@ -72,29 +82,54 @@ final class NodeWalk {
     return drained;
   }
 
-  private DrainedNode upgrade(ApiObject object, Version to) {
-    NodeName node = new NodeName(object.name());
+  /**
+   * Drains these nodes together.
+   *
+   * @param renew upgrades or replaces a drained node
+   * @param blocked receives the reasons why a drain does not end
+   */
+  List<DrainedNode> upgrade(
+      List<ApiObject> batch, Consumer<NodeName> renew, Consumer<Finding> blocked) {
+    List<NodeName> nodes = batch.stream().map(each -> new NodeName(each.name())).toList();
     Map<String, Integer> before = readiness.interruptions();
-    List<Pod> pods = PodRemoval.podsToMove(client(), node);
+    List<Pod> pods =
+        nodes.stream().flatMap(node -> PodRemoval.podsToMove(client(), node).stream()).toList();
     Instant start = context.now();
-    PatientDrain drain = new PatientDrain(context);
-    Attempt attempt = drain.drain(node);
-    if (attempt instanceof Attempt.Failed failed) {
-      blocked(node, failed);
-      // The rest of the rehearsal shows what follows once this is changed.
-      drain.force(node);
+    if (nodes.size() > 1) {
+      nodes.forEach(node -> NodeObjects.cordon(client(), node, true));
+      pods.forEach(this::evict);
     }
-    Duration took = Duration.between(start, context.now()).plus(longerAtHome(before));
+    List<DrainedNode> drained = new ArrayList<>();
+    PatientDrain drain = new PatientDrain(context);
+    for (ApiObject object : batch) {
+      NodeName node = new NodeName(object.name());
+      Attempt attempt = drain.drain(node);
+      if (attempt instanceof Attempt.Failed failed) {
+        blocked(node, failed, blocked);
+        // The rest of the rehearsal shows what follows once this is changed.
+        drain.force(node);
+      }
+      Duration took = Duration.between(start, context.now()).plus(longerAtHome(before));
+      drained.add(
+          new DrainedNode(
+              node.value(),
+              Nodes.isControlPlane(object),
+              attempt instanceof Attempt.Done,
+              took.toSeconds()));
+    }
     awaitNoticed(pods, before);
-    below(MOVED_LIMIT).forEach(workload -> report(workload, node, false));
-    setKubeletVersion(node, to);
-    new Uncordon(node).run(context);
-    below(RETURNED_LIMIT).forEach(workload -> report(workload, node, true));
-    return new DrainedNode(
-        node.value(),
-        Nodes.isControlPlane(object),
-        attempt instanceof Attempt.Done,
-        took.toSeconds());
+    below(MOVED_LIMIT).forEach(workload -> report(workload, nodes.get(0), false));
+    nodes.forEach(renew);
+    below(RETURNED_LIMIT).forEach(workload -> report(workload, nodes.get(0), true));
+    return drained;
+  }
+
+  private void evict(Pod pod) {
+    try {
+      client().pods().resource(pod).evict();
+    } catch (KubernetesClientException refused) {
+      // The drain tries again, and reports the reason.
+    }
   }
 
   /**
@@ -125,7 +160,7 @@ final class NodeWalk {
     }
   }
 
-  private static String workload(Pod pod) {
+  static String workload(Pod pod) {
     String namespace = pod.getMetadata().getNamespace();
     return DrainOptions.controller(pod)
         .map(
@@ -137,11 +172,11 @@ final class NodeWalk {
         .orElse("");
   }
 
-  private void blocked(NodeName node, Attempt.Failed failed) {
+  private void blocked(NodeName node, Attempt.Failed failed, Consumer<Finding> blocked) {
     List<Finding> budgets = new BlockedDrain(client()).findings(node);
-    budgets.forEach(findings::add);
+    budgets.forEach(blocked);
     if (budgets.isEmpty()) {
-      findings.add(
+      blocked.accept(
           new Finding(
               Severity.BLOCKER,
               "Node " + node,
@@ -173,7 +208,7 @@ final class NodeWalk {
                 .formatted(
                     ready,
                     readiness.before(workload),
-                    after ? "after the node is back" : "while the node is away",
+                    after ? "after the upgrade of the node" : "while the node is away",
                     reason),
             "upgrade of " + node,
             Cures.of(reason, "find out why its pods do not start on another node")));

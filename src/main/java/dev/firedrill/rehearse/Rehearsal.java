@@ -63,11 +63,13 @@ final class Rehearsal {
    * @param original the objects of the cluster
    * @param versions the version of the cluster, then each version on the way
    */
-  RehearsalResult run(ClusterObjects original, List<Version> versions) {
+  RehearsalResult run(ClusterObjects original, List<Version> versions, EksUpdates eks) {
     Instant start = time.now();
     Findings findings = new Findings();
     OtherSchedulers schedulers = OtherSchedulers.replacedIn(original);
-    schedulers.names().forEach(findings::scheduler);
+    schedulers.names().stream()
+        .filter(name -> !name.equals("fargate-scheduler"))
+        .forEach(findings::scheduler);
     ClusterObjects cluster = schedulers.cluster();
     Version from = versions.get(0);
     Version to = versions.get(versions.size() - 1);
@@ -94,7 +96,7 @@ final class Rehearsal {
             "API server %s: %d objects read and written as a dry run".formatted(next, written));
       }
       twin.startControllers(to, PodStages.of(cluster));
-      Drains drains = drains(twin, restoration, cluster, to, findings);
+      Drains drains = drains(twin, restoration, cluster, to, findings, eks);
       return new RehearsalResult(
           from,
           to,
@@ -105,6 +107,7 @@ final class Rehearsal {
           restoration.refused(),
           forbidden(cluster),
           versions.size() - 1,
+          EksUpdates.isEks(cluster),
           Duration.between(start, time.now()).toSeconds());
     }
   }
@@ -117,7 +120,8 @@ final class Rehearsal {
       Restoration restoration,
       ClusterObjects cluster,
       Version to,
-      Findings findings) {
+      Findings findings,
+      EksUpdates eks) {
     OperationContext context = contexts.apply(new TwinCluster(twin, Nodes.topology(cluster), time));
     HomeReadiness home = HomeReadiness.of(cluster);
     try (OperatorPods operators = new OperatorPods(twin.client());
@@ -135,14 +139,27 @@ final class Rehearsal {
       restoration.addWebhooks(twin.client());
       readiness.begin();
       NodeWalk walk = new NodeWalk(context, readiness, home, findings, progress);
+      List<ApiObject> restored =
+          Nodes.inOrder(cluster).stream()
+              .filter(node -> !restoration.refused().containsKey(node.title()))
+              .toList();
+      boolean onEks = EksUpdates.isEks(cluster);
       List<DrainedNode> nodes =
-          walk.walk(
-              Nodes.inOrder(cluster).stream()
-                  .filter(node -> !restoration.refused().containsKey(node.title()))
-                  .toList(),
-              to);
+          onEks
+              ? new EksWalk(context, walk, findings, eks, to, progress).upgrade(cluster, restored)
+              : walk.walk(restored, to);
       List<Workload> workloads = readiness.result(home);
       workloads.forEach(findings::interrupted);
+      if (onEks) {
+        return new Drains(
+            nodes,
+            new AtOnce(
+                1,
+                eks.groups().isEmpty()
+                    ? "--node-group sets another maxUnavailable"
+                    : "but in these node groups: " + eks.groups()),
+            workloads);
+      }
       AtOnce atOnce =
           findings.hasBlocker()
               ? new AtOnce(0, "not tried, because of the blockers")

@@ -20,6 +20,7 @@ import java.util.TreeMap;
  * @param notRestored the objects that the copy lacks, with the reasons
  * @param unread what could not be read from the cluster
  * @param minors the number of minor versions on the way
+ * @param eks true if the upgrade was that of Amazon EKS
  * @param rehearsalSeconds how long the rehearsal took
  */
 public record RehearsalResult(
@@ -32,12 +33,18 @@ public record RehearsalResult(
     Map<String, String> notRestored,
     List<String> unread,
     int minors,
+    boolean eks,
     long rehearsalSeconds) {
 
   /** Measured on clusters in containers; docs/performance.md has the figures. */
   private static final int CONTROL_PLANE_SECONDS = 120;
 
   private static final int KUBELET_SECONDS = 25;
+
+  /** Estimates for the control plane with its add-ons, and for a new machine. */
+  private static final long EKS_SECONDS = 900;
+
+  private static final long EKS_NODE_SECONDS = 180;
 
   /** The answer to the question whether the cluster can be upgraded as it is. */
   public enum Answer {
@@ -73,7 +80,7 @@ public record RehearsalResult(
   /** About how long the upgrade takes with one node at a time, in minutes. */
   @JsonProperty
   public long expectedMinutes() {
-    long seconds = 0;
+    long seconds = eks ? minors * (EKS_SECONDS + EKS_NODE_SECONDS * nodes.size()) : 0;
     for (DrainedNode node : nodes) {
       seconds += node.drainSeconds() + KUBELET_SECONDS;
       seconds += node.controlPlane() ? (long) CONTROL_PLANE_SECONDS * minors : 0;

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  *     names none; null if no change is announced
  * @param images the images of kubeadm's releases, for each patch release that changed them
  * @param k3s the same for releases of k3s
+ * @param rke2 the same for releases of RKE2
  * @param removed what the minor before still has
  * @param requiredFlagValues the flags that accept only one value since this minor, with that value
  * @param lockedFeatureGates the feature gates that can no longer be changed, with their value
@@ -45,6 +46,7 @@ public record Minor(
     @Nullable String kubeProxyMode,
     @JsonProperty(required = true) Map<Version, ReleaseImages> images,
     Map<Version, ReleaseImages> k3s,
+    Map<Version, ReleaseImages> rke2,
     Retired removed,
     Map<String, String> requiredFlagValues,
     Map<String, String> lockedFeatureGates,
@@ -59,6 +61,7 @@ public record Minor(
     kubeadmReads = List.copyOf(kubeadmReads);
     images = new TreeMap<>(images);
     k3s = new TreeMap<>(Objects.requireNonNullElse(k3s, Map.of()));
+    rke2 = new TreeMap<>(Objects.requireNonNullElse(rke2, Map.of()));
     removed = Objects.requireNonNullElse(removed, Retired.NOTHING);
     requiredFlagValues = Map.copyOf(Objects.requireNonNullElse(requiredFlagValues, Map.of()));
     lockedFeatureGates = Map.copyOf(Objects.requireNonNullElse(lockedFeatureGates, Map.of()));

@@ -63,6 +63,9 @@ public final class Releases {
    */
   public ReleaseImages images(Version version) {
     Minor minor = minor(version);
+    if (isRke2(version) && !minor.rke2().isEmpty()) {
+      return nearest(new TreeMap<>(minor.rke2()), version);
+    }
     if (!isK3s(version) || minor.k3s().isEmpty()) {
       return nearest(new TreeMap<>(minor.images()), version);
     }
@@ -113,6 +116,30 @@ public final class Releases {
   /** True for a version such as {@code v1.29.4+k3s1}. */
   public static boolean isK3s(Version version) {
     return version.suffix().startsWith("+k3s");
+  }
+
+  /** True for a version such as {@code v1.29.4+rke2r1}. */
+  public static boolean isRke2(Version version) {
+    return version.suffix().startsWith("+rke2r");
+  }
+
+  /** True for a release of Kubernetes itself. */
+  public static boolean isKubeadm(Version version) {
+    return !isK3s(version) && !isRke2(version);
+  }
+
+  /** The name of the distribution that has this release. */
+  public static String distribution(Version version) {
+    return isK3s(version) ? "k3s" : isRke2(version) ? "rke2" : "kubeadm";
+  }
+
+  /** The listed releases of the distribution with this name, oldest first. */
+  public List<Version> of(String distribution) {
+    return switch (distribution) {
+      case "k3s" -> k3s();
+      case "rke2" -> listed(Minor::rke2);
+      default -> kubeadm();
+    };
   }
 
   private List<Version> listed(Function<Minor, Map<Version, ReleaseImages>> images) {

@@ -133,7 +133,7 @@ public final class ObjectSet {
   }
 
   /** The first items, and the number of the others. */
-  static String some(Collection<?> items) {
+  public static String some(Collection<?> items) {
     int most = 8;
     return items.stream().limit(most).map(Object::toString).collect(Collectors.joining(", "))
         + (items.size() > most ? " and %d more".formatted(items.size() - most) : "");

@@ -49,7 +49,7 @@ public final class Build {
   }
 
   /** Returns information about this host. */
-  static HostFacts host(String engine) {
+  public static HostFacts host(String engine) {
     long memory =
         ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
             ? system.getTotalMemorySize()

@@ -6,6 +6,7 @@ import dev.firedrill.history.Observation.HarnessFailed;
 import dev.firedrill.history.Observation.RunEnded;
 import dev.firedrill.history.Recorder;
 import dev.firedrill.ports.Cluster;
+import dev.firedrill.ports.TimeSource;
 import dev.firedrill.report.Report;
 import dev.firedrill.report.folder.RunDescription;
 import dev.firedrill.report.folder.RunFolder;
@@ -71,7 +72,7 @@ public final class Run {
     stop.enable();
     site.process().execute(() -> execute(hold, watching));
     String trace = site.trace().get();
-    searchForSecrets();
+    searchForSecrets(folder, site.time());
     History history = history();
     Verdict verdict = judge(history);
     progress.say("writing the report");
@@ -127,14 +128,13 @@ public final class Run {
    * Searches the run folder for secrets, because reports are shared. A secret is an error of
    * Firedrill.
    */
-  private void searchForSecrets() {
+  public static void searchForSecrets(RunFolder folder, TimeSource time) {
     try {
       SecretScan.run(folder.path());
     } catch (SecretsFound e) {
       try (HistoryFile file = HistoryFile.open(folder.historyFile())) {
         file.record(
-            new HarnessFailed(
-                site.time().now(), "searching the run folder for secrets", e.getMessage()));
+            new HarnessFailed(time.now(), "searching the run folder for secrets", e.getMessage()));
       }
     }
   }

@@ -1,7 +1,6 @@
 package dev.firedrill.run;
 
 import dev.firedrill.model.Datastore;
-import dev.firedrill.model.ServiceCheck;
 import dev.firedrill.model.Topology;
 import dev.firedrill.model.Version;
 import dev.firedrill.release.ComponentSettings;
@@ -14,8 +13,6 @@ import dev.firedrill.scenario.ScenarioDraft;
 import dev.firedrill.scenario.ScenarioFile;
 import dev.firedrill.scenario.ScenarioLibrary;
 import dev.firedrill.scenario.VersionChoice;
-import dev.firedrill.workload.OwnManifests;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,33 +20,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Checks all requirements of a run before anything starts, and reports all problems. */
 public final class RunPrerequisites {
 
-  private static final String K3S_BACKENDS =
-      ". Releases of k3s need --backend simulated-k3s or k3s";
+  private static final String OTHER_BACKENDS =
+      ". Releases of %1$s need --backend simulated-%1$s or %1$s";
 
   private static final String CREATES_ETCD = "initialise-etcd";
-
-  /** The kinds of manifests that a simulated cluster runs. */
-  private static final Set<String> SIMULATED =
-      Set.of(
-          "ClusterRole",
-          "ClusterRoleBinding",
-          "ConfigMap",
-          "DaemonSet",
-          "Deployment",
-          "Namespace",
-          "PodDisruptionBudget",
-          "PriorityClass",
-          "Role",
-          "RoleBinding",
-          "Secret",
-          "Service",
-          "ServiceAccount");
 
   private final Backend backend;
   private final ScenarioLibrary library;
@@ -129,18 +108,23 @@ public final class RunPrerequisites {
       return List.of();
     }
     List<String> problems = new ArrayList<>(refusedFlags(scenario));
-    boolean k3s = Releases.isK3s(backend.releases().get(0));
+    String own = Releases.distribution(backend.releases().get(0));
     draft.versions().stream()
-        .filter(version -> Releases.isK3s(version) != k3s)
+        .filter(version -> !Releases.distribution(version).equals(own))
         .map(
             version ->
                 "backend %s has no release %s; \"./firedrill versions\" lists the releases%s"
-                    .formatted(backend.name(), version, k3s ? "" : K3S_BACKENDS))
+                    .formatted(
+                        backend.name(),
+                        version,
+                        Releases.isKubeadm(version)
+                            ? ""
+                            : OTHER_BACKENDS.formatted(Releases.distribution(version))))
         .forEach(problems::add);
     if (backend.simulated()) {
-      problems.addAll(notSimulated(scenario.expectations().checks()));
+      problems.addAll(WorkloadPrerequisites.notSimulated(scenario.expectations().checks()));
     }
-    problems.addAll(manifests(scenario));
+    problems.addAll(WorkloadPrerequisites.manifests(scenario, backend));
     return problems;
   }
 
@@ -162,45 +146,6 @@ public final class RunPrerequisites {
                                 "the flags of %s in the cluster file: %s in %s, the version at the start"
                                     .formatted(component, reason, scenario.version()))));
     return refused;
-  }
-
-  /** The manifests that cannot be read, or that a simulated cluster does not run. */
-  private List<String> manifests(Scenario scenario) {
-    List<HasMetadata> objects;
-    try {
-      objects = OwnManifests.read(scenario.manifests());
-    } catch (IOException unreadable) {
-      return List.of("workload.manifests: " + unreadable.getMessage());
-    }
-    Set<String> refused =
-        objects.stream()
-            .filter(object -> backend.simulated() && !SIMULATED.contains(object.getKind()))
-            .map(object -> object.getKind() + " " + object.getMetadata().getName())
-            .collect(Collectors.toCollection(TreeSet::new));
-    return refused.isEmpty()
-        ? List.of()
-        : List.of(
-            ("workload.manifests: a simulated cluster does not run %s. Next: rehearse the upgrade of"
-                    + " these manifests with ./firedrill rehearse --from-file FILE, or choose a real"
-                    + " cluster with --backend")
-                .formatted(String.join(", ", refused)));
-  }
-
-  /** The service checks that no simulated cluster can answer. */
-  private static List<String> notSimulated(List<ServiceCheck> checks) {
-    return checks.stream()
-        .filter(
-            check ->
-                check.kind() != ServiceCheck.Kind.URL
-                    || !check.question().matches("http://load-balancer/?")
-                    || !check.contains().isEmpty())
-        .map(
-            check ->
-                ("expect.checks: a simulated cluster cannot answer \"%s\". It answers"
-                        + " \"url: http://load-balancer/\" without \"contains\"; for other checks"
-                        + " choose a real cluster with --backend")
-                    .formatted(check.text()))
-        .toList();
   }
 
   /**

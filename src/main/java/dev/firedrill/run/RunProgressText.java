@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** Prints a line for each step and other event, with the seconds since the start. */
-final class RunProgressText {
+public final class RunProgressText {
 
   /** Starts the second and later lines of a failure, below its first line. */
   private static final String CONTINUED = "\n" + " ".repeat(13);
@@ -36,14 +36,14 @@ final class RunProgressText {
   private final Map<String, Instant> begun = new ConcurrentHashMap<>();
   private final Set<String> printed = ConcurrentHashMap.newKeySet();
 
-  RunProgressText(TimeSource time, Consumer<String> line) {
+  public RunProgressText(TimeSource time, Consumer<String> line) {
     this.time = time;
     this.line = line;
     this.start = time.now();
   }
 
   /** Returns a recorder that also prints the observations. */
-  Recorder printing(Recorder recorder) {
+  public Recorder printing(Recorder recorder) {
     return observation -> {
       recorder.record(observation);
       show(observation);

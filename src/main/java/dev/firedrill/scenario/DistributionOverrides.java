@@ -1,6 +1,9 @@
 package dev.firedrill.scenario;
 
 import dev.firedrill.fault.Fault;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
@@ -28,11 +31,23 @@ public record DistributionOverrides(
   public static DistributionOverrides of(Path home, String distribution) {
     Path folder = home.resolve("distributions").resolve(distribution);
     return new DistributionOverrides(
-        folder, ReleaseNames.read(folder.resolve("releases.properties")));
+        withSteps(folder), ReleaseNames.read(folder.resolve("releases.properties")));
   }
 
   /** The same overrides with a check of faults. */
   public DistributionOverrides checking(Function<Fault, List<String>> problems) {
     return new DistributionOverrides(folder, releases, problems);
+  }
+
+  /**
+   * The file {@code steps-from} names another distribution, whose lists of steps fit this one too.
+   */
+  private static Path withSteps(Path folder) {
+    Path file = folder.resolve("steps-from");
+    try {
+      return Files.exists(file) ? folder.resolveSibling(Files.readString(file).strip()) : folder;
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read " + file, e);
+    }
   }
 }

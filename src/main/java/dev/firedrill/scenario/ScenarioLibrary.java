@@ -35,6 +35,9 @@ public record ScenarioLibrary(
 
   private static final String YAML = ".yaml";
 
+  /** Marks a folder whose scenarios have other steps, and therefore another reader. */
+  private static final String OWN_STEPS = "own-steps.txt";
+
   /** Copies the list. */
   public ScenarioLibrary {
     vocabulary = List.copyOf(vocabulary);
@@ -118,7 +121,10 @@ public record ScenarioLibrary(
    * secret.
    */
   public List<String> names() {
-    return below(scenarios()).filter(name -> !name.matches("(steps|refused|gamedays)/.*")).toList();
+    return below(scenarios())
+        .filter(name -> !name.matches("(steps|refused|gamedays)/.*"))
+        .filter(name -> !Files.exists(scenarios().resolve(name).resolveSibling(OWN_STEPS)))
+        .toList();
   }
 
   /**

@@ -19,7 +19,7 @@ import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /** Reads a YAML file. Each value knows its line and key. */
-final class YamlFile {
+public final class YamlFile {
 
   private YamlFile() {}
 
@@ -31,12 +31,12 @@ final class YamlFile {
       "has more than %d levels, or a value that contains itself".formatted(DEEPEST);
 
   /** The top value of the file; empty if there is a problem. */
-  static Optional<YamlValue> read(Path file, Collection<Problem> problems) {
+  public static Optional<YamlValue> read(Path file, Collection<Problem> problems) {
     return text(file, problems).flatMap(text -> compose(file, text, problems));
   }
 
   /** The text of the file; empty if there is a problem. */
-  static Optional<String> text(Path file, Collection<Problem> problems) {
+  public static Optional<String> text(Path file, Collection<Problem> problems) {
     try {
       if (Files.size(file) > LARGEST) {
         problems.add(new Problem(file, 0, "", "is larger than 1 MB; expected a file of some kB"));
@@ -52,7 +52,7 @@ final class YamlFile {
   }
 
   /** The top value of a text that replaces the text of the file. */
-  static Optional<YamlValue> compose(Path file, String text, Collection<Problem> problems) {
+  public static Optional<YamlValue> compose(Path file, String text, Collection<Problem> problems) {
     try {
       LoadSettings settings =
           LoadSettings.builder().setLabel(file.toString()).setUseMarks(true).build();

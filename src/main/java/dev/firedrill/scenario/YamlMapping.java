@@ -6,12 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /** The keys and values of a mapping. Keys that the reader did not read are unknown keys. */
-final class YamlMapping {
+public final class YamlMapping {
 
   private final YamlValue owner;
   private final Map<String, YamlValue> values = new LinkedHashMap<>();
@@ -21,7 +22,7 @@ final class YamlMapping {
     this.owner = owner;
   }
 
-  static YamlMapping none(YamlValue owner) {
+  public static YamlMapping none(YamlValue owner) {
     return new YamlMapping(owner);
   }
 
@@ -47,18 +48,18 @@ final class YamlMapping {
   }
 
   /** All keys in the order of the file. */
-  List<String> names() {
+  public List<String> names() {
     return List.copyOf(values.keySet());
   }
 
   /** The value of a key; empty if it is missing. */
-  Optional<YamlValue> find(String name) {
+  public Optional<YamlValue> find(String name) {
     asked.add(name);
     return Optional.ofNullable(values.get(name));
   }
 
   /** The value of a required key. If it is missing, adds a problem. */
-  Optional<YamlValue> need(String name) {
+  public Optional<YamlValue> need(String name) {
     Optional<YamlValue> value = find(name);
     if (value.isEmpty()) {
       owner.wrong("\"" + name + "\" is missing");
@@ -67,12 +68,27 @@ final class YamlMapping {
   }
 
   /** Adds a problem for each key that was not read. */
-  void rejectOthers() {
+  public void rejectOthers() {
     values.forEach(
         (name, value) -> {
           if (!asked.contains(name)) {
             value.wrong("unknown key" + Suggestion.hint(name, asked));
           }
         });
+  }
+
+  /** The converted value of an optional key; the fallback if it is missing or wrong. */
+  public <T> T optional(String name, Function<String, T> read, T fallback) {
+    return find(name).flatMap(value -> value.as(read)).orElse(fallback);
+  }
+
+  /** The converted value of a required key; the placeholder if it is missing or wrong. */
+  public <T> T required(String name, Function<String, T> read, T placeholder) {
+    return need(name).flatMap(value -> value.as(read)).orElse(placeholder);
+  }
+
+  /** The items of an optional list. */
+  public List<YamlValue> items(String name) {
+    return find(name).map(YamlValue::items).orElse(List.of());
   }
 }

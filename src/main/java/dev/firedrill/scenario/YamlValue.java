@@ -20,10 +20,10 @@ import org.snakeyaml.engine.v2.nodes.Tag;
  * @param key the path of the key, for example {@code machines[2].address}
  * @param problems receives all problems
  */
-record YamlValue(Path file, Node node, String key, Collection<Problem> problems) {
+public record YamlValue(Path file, Node node, String key, Collection<Problem> problems) {
 
   /** Adds a problem with this value. */
-  void wrong(String text) {
+  public void wrong(String text) {
     int line = node.getStartMark().map(mark -> mark.getLine() + 1).orElse(0);
     problems.add(new Problem(file, line, key, text));
   }
@@ -34,7 +34,7 @@ record YamlValue(Path file, Node node, String key, Collection<Problem> problems)
   }
 
   /** True for a text, number or flag. */
-  boolean isText() {
+  public boolean isText() {
     return node instanceof ScalarNode && !isEmpty();
   }
 
@@ -44,7 +44,7 @@ record YamlValue(Path file, Node node, String key, Collection<Problem> problems)
   }
 
   /** The text; empty if it is something else, which is a problem. */
-  Optional<String> text() {
+  public Optional<String> text() {
     if (isText() && node instanceof ScalarNode scalar) {
       return Optional.of(scalar.getValue());
     }
@@ -78,12 +78,12 @@ record YamlValue(Path file, Node node, String key, Collection<Problem> problems)
    *
    * @param read throws IllegalArgumentException with a message for the author of the file
    */
-  <T> Optional<T> as(Function<String, T> read) {
+  public <T> Optional<T> as(Function<String, T> read) {
     return text().flatMap(text -> converted(text, read));
   }
 
   /** Converts a text that this value stands for; empty if this fails, which is a problem. */
-  <T> Optional<T> converted(String text, Function<String, T> read) {
+  public <T> Optional<T> converted(String text, Function<String, T> read) {
     try {
       return Optional.of(read.apply(text));
     } catch (IllegalArgumentException e) {
@@ -93,7 +93,7 @@ record YamlValue(Path file, Node node, String key, Collection<Problem> problems)
   }
 
   /** The values of the list. A missing list is empty. */
-  List<YamlValue> items() {
+  public List<YamlValue> items() {
     List<YamlValue> items = new ArrayList<>();
     if (node instanceof SequenceNode sequence) {
       for (Node value : sequence.getValue()) {
@@ -106,7 +106,7 @@ record YamlValue(Path file, Node node, String key, Collection<Problem> problems)
   }
 
   /** The keys of the mapping. A missing mapping is empty. */
-  Optional<YamlMapping> fields() {
+  public Optional<YamlMapping> fields() {
     if (node instanceof MappingNode mapping) {
       return Optional.of(YamlMapping.of(this, mapping));
     }
@@ -125,5 +125,13 @@ record YamlValue(Path file, Node node, String key, Collection<Problem> problems)
       return "\"" + scalar.getValue() + "\"";
     }
     return isList() ? "a list" : "keys with values";
+  }
+
+  /** Reads keys with values, and reports the keys that the reader does not ask for. */
+  public <T> Optional<T> mapping(Function<YamlMapping, T> read) {
+    Optional<YamlMapping> fields = fields();
+    Optional<T> value = fields.map(read);
+    fields.ifPresent(YamlMapping::rejectOthers);
+    return value;
   }
 }

@@ -19,10 +19,17 @@ public final class Await {
   private static final Duration INTERVAL = Duration.ofMillis(250);
 
   private final TimeSource time;
+  private final Duration interval;
 
   /** Uses that clock. */
   public Await(TimeSource time) {
+    this(time, INTERVAL);
+  }
+
+  /** Polls at another interval, for a service that limits the rate of requests. */
+  public Await(TimeSource time, Duration interval) {
     this.time = time;
+    this.interval = interval;
   }
 
   /**
@@ -41,7 +48,7 @@ public final class Await {
       if (elapsed.compareTo(limit) >= 0) {
         throw new WaitTimeout(condition, elapsed, ((Poll.Pending<T>) poll).seen());
       }
-      time.sleep(INTERVAL);
+      time.sleep(interval);
     }
   }
 

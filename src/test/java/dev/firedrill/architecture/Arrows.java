@@ -58,9 +58,11 @@ final class Arrows {
     allowed.put("run", with(parts, "backend"));
     allowed.put("rehearse", with(parts, "backend", "review"));
     allowed.put("explore", with(parts, "run"));
+    allowed.put("compare", with(parts, "run", "eks"));
     allowed.put("gameday", with(parts, "run"));
     allowed.put("testing", with(parts, "run"));
     allowed.put("bench", with(parts, "run", "backend"));
+    allowed.put("eks", with(parts, "run"));
     allowed.put("cli", Set.copyOf(allowed.keySet()));
     return allowed;
   }

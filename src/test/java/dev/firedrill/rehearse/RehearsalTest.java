@@ -62,15 +62,17 @@ class RehearsalTest {
   }
 
   private static RehearsalResult rehearsed(Path... manifests) throws IOException {
+    return rehearsed(ClusterRehearsal.of(List.of(manifests)).on(3, FROM));
+  }
+
+  private static RehearsalResult rehearsed(ClusterRehearsal cluster) {
     try (ScratchRun run = new ScratchRun()) {
-      return ClusterRehearsal.of(List.of(manifests))
-          .on(3, FROM)
-          .run(
-              programs,
-              List.of(FROM, TO),
-              new MonotonicTimeSource(),
-              copy -> run.context(copy, new KubeadmDistribution()),
-              line -> {});
+      return cluster.run(
+          programs,
+          List.of(FROM, TO),
+          new MonotonicTimeSource(),
+          copy -> run.context(copy, new KubeadmDistribution()),
+          line -> {});
     }
   }
 
@@ -181,5 +183,22 @@ class RehearsalTest {
             new ObjectChange(
                 ClusterRehearsal.of(List.of(folder.resolve(change))).objects(), List.of()),
             AuditedRequests.NONE);
+  }
+
+  @Test
+  void eks_stops_at_a_budget_unless_forced_and_has_no_room_without_a_surge() throws IOException {
+    ClusterRehearsal eks =
+        ClusterRehearsal.of(
+            List.of(Path.of("clusters/eks/objects.yaml"), MANIFESTS.resolve("eks-budget.yaml")));
+    RehearsalResult blocked =
+        rehearsed(eks.with(new EksUpdates(Map.of("search", "1,minimal"), false)));
+    assertThat(blocked.findings())
+        .filteredOn(each -> each.severity() == Severity.BLOCKER)
+        .extracting(Finding::object)
+        .containsExactlyInAnyOrder("PodDisruptionBudget default/web", "Deployment default/search");
+    assertThat(blocked.findings().toString())
+        .contains("PodEvictionFailure", "own-1", "default/reports");
+    RehearsalResult forced = rehearsed(eks.with(new EksUpdates(Map.of("general", "100%"), true)));
+    assertThat(forced.answer()).as("%s", forced).isEqualTo(Answer.YES);
   }
 }

@@ -48,8 +48,7 @@ class ShippedScenariosTest {
   @MethodSource("names")
   void only_wrong_runbooks_and_war_stories_are_expected_to_fail(String name) {
     if (!name.startsWith("regression/")) {
-      assertThat(read(name).expected().pass())
-          .isEqualTo(!name.matches("wrong/.*|hardening/wrong-.*"));
+      assertThat(read(name).expected().pass()).isEqualTo(!name.matches("wrong/.*|[^/]+/wrong-.*"));
     }
   }
 

@@ -53,6 +53,11 @@ final class LoadBalancerConfiguration {
           # 401: it knows no anonymous, as one of k3s.
           http-check expect rstatus ^(200|401)$
         %s
+        # Only RKE2 uses this port. Without checks, other clusters get no traffic on it.
+        listen supervisors
+          bind *:9345
+          retries 10
+        %s
         frontend workload
           bind *:80
           default_backend nodes
@@ -60,7 +65,7 @@ final class LoadBalancerConfiguration {
         backend nodes
         %s\
         """
-            .formatted(controlPlanes(topology), nodes(topology));
+            .formatted(controlPlanes(topology), supervisors(topology), nodes(topology));
   }
 
   private static String controlPlanes(Topology topology) {
@@ -73,6 +78,12 @@ final class LoadBalancerConfiguration {
                     6443,
                     "check check-ssl verify none inter 500ms fall 2 rise 1 on-marked-down"
                         + " shutdown-sessions"))
+        .collect(Collectors.joining());
+  }
+
+  private static String supervisors(Topology topology) {
+    return topology.controlPlanes().stream()
+        .map(name -> server(topology.machine(name), 9345, "no-check"))
         .collect(Collectors.joining());
   }
 

@@ -72,7 +72,9 @@ final class NodeImageReleases implements ReleaseSource {
    */
   static List<Version> built(Engine engine) {
     return engine.imagesOf(REPOSITORY).stream()
-        .map(image -> image.substring(image.lastIndexOf(':') + 1).replace("-k3s", "+k3s"))
+        .map(
+            image ->
+                image.substring(image.lastIndexOf(':') + 1).replaceFirst("-(k3s|rke2r)", "+$1"))
         .map(Version::parse)
         .toList();
   }

@@ -4,6 +4,8 @@ import dev.firedrill.backend.simulated.access.SimulatedClients;
 import dev.firedrill.backend.simulated.k3s.ClusterReset;
 import dev.firedrill.backend.simulated.k3s.Installation;
 import dev.firedrill.backend.simulated.k3s.K3s;
+import dev.firedrill.backend.simulated.k3s.Layout;
+import dev.firedrill.backend.simulated.k3s.Rke2Tools;
 import dev.firedrill.backend.simulated.k3s.Sqlite3;
 import dev.firedrill.backend.simulated.kernel.Simulation;
 import dev.firedrill.backend.simulated.machine.Machine;
@@ -18,8 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Creates machines for k3s. */
-final class K3sSetup implements MachineSetup {
+/** Creates machines for k3s or RKE2. */
+record K3sSetup(Layout layout) implements MachineSetup {
 
   /** Faults of components that are part of the k3s process. */
   private static final List<String> INSIDE_K3S =
@@ -34,46 +36,52 @@ final class K3sSetup implements MachineSetup {
 
   @Override
   public Places places() {
-    return Installation.PLACES;
+    return layout.places();
   }
 
   @Override
   public Catalogue releases() {
-    return Installation.releases();
+    return Installation.releases(layout);
   }
 
   @Override
   public Map<String, String> notSimulated() {
     Map<String, String> reasons = new TreeMap<>();
-    INSIDE_K3S.forEach(fault -> reasons.put(fault, "on k3s, this is no separate component"));
+    INSIDE_K3S.stream()
+        .filter(fault -> layout == Layout.K3S || fault.contains("kubelet"))
+        .forEach(fault -> reasons.put(fault, "on " + layout + ", this is no separate component"));
     reasons.put(
-        "skew-clock", "the simulation of k3s does not check certificates when a server joins");
+        "skew-clock",
+        "the simulation of " + layout + " does not check certificates when a server joins");
     return reasons;
   }
 
   @Override
   public Map<String, Tool> tools(Simulation simulation, Network network) {
-    return Map.of(
-        Installation.PROGRAM,
-        new K3s(),
-        "sqlite3",
-        new Sqlite3(),
-        SimulatedShell.OF_PROCESS,
-        K3s::ofProcess,
-        "crictl",
-        K3s.askingContainerd(SimulatedShell.CRICTL),
-        "openssl",
-        new OpenSsl(network),
-        "systemd-run",
-        new ClusterReset(simulation, network));
+    Map<String, Tool> tools = new TreeMap<>(layout == Layout.RKE2 ? Rke2Tools.all() : Map.of());
+    tools.putAll(
+        Map.of(
+            layout.program(),
+            new K3s(),
+            "sqlite3",
+            new Sqlite3(),
+            SimulatedShell.OF_PROCESS,
+            K3s::ofProcess,
+            "crictl",
+            K3s.askingContainerd(SimulatedShell.CRICTL),
+            "openssl",
+            new OpenSsl(network),
+            "systemd-run",
+            new ClusterReset(simulation, network)));
+    return tools;
   }
 
   @Override
   public Maker maker(Simulation simulation, Network network, SimulatedClients clients) {
     Programs programs = Programs.of(simulation, network, clients);
-    Installation installation = new Installation(simulation, network, clients);
+    Installation installation = new Installation(layout, simulation, network, clients, programs);
     return (name, address, version) -> {
-      Machine machine = new Machine(name, address, simulation, programs, Installation.PLACES);
+      Machine machine = new Machine(name, address, simulation, programs, layout.places());
       installation.install(machine, version);
       return machine;
     };

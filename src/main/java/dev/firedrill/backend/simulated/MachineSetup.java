@@ -1,6 +1,7 @@
 package dev.firedrill.backend.simulated;
 
 import dev.firedrill.backend.simulated.access.SimulatedClients;
+import dev.firedrill.backend.simulated.k3s.Layout;
 import dev.firedrill.backend.simulated.kernel.Simulation;
 import dev.firedrill.backend.simulated.machine.Machine;
 import dev.firedrill.backend.simulated.machine.Places;
@@ -18,7 +19,10 @@ public interface MachineSetup {
   MachineSetup KUBEADM = new KubeadmSetup();
 
   /** Machines with k3s and the files of its installer. */
-  MachineSetup K3S = new K3sSetup();
+  MachineSetup K3S = new K3sSetup(Layout.K3S);
+
+  /** Machines with RKE2 and the files of its installer. */
+  MachineSetup RKE2 = new K3sSetup(Layout.RKE2);
 
   /** The paths of the distribution's certificates and credentials. */
   Places places();

@@ -83,7 +83,8 @@ public final class RunOptions {
     return backend != null;
   }
 
-  private String names() {
+  /** The value of {@code --backend}, or its default. */
+  public String names() {
     return backend == null ? "simulated" : backend;
   }
 

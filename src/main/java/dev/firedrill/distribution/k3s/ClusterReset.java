@@ -17,28 +17,35 @@ import java.util.List;
  */
 final class ClusterReset {
 
-  private static final String UNIT = "firedrill-k3s-reset";
-  private static final String CONFIG = K3sFiles.ETC + "/" + UNIT + ".yaml";
-  private static final String ENVIRONMENT = K3sFiles.ETC + "/" + UNIT + ".env";
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
-  private ClusterReset() {}
+  private final Flavor flavor;
+  private final String unit;
+  private final String configFile;
+  private final String environmentFile;
+
+  ClusterReset(Flavor flavor) {
+    this.flavor = flavor;
+    this.unit = "firedrill-" + flavor + "-reset";
+    this.configFile = flavor.etc() + "/" + unit + ".yaml";
+    this.environmentFile = flavor.etc() + "/" + unit + ".env";
+  }
 
   /** Runs the reset until it ends. It first stops an earlier reset. */
-  static void run(NodeShell server, String snapshot) {
-    server.run(Systemctl.stop(UNIT));
+  void run(NodeShell server, String snapshot) {
+    server.run(Systemctl.stop(unit));
     // Both files can contain the token.
     RequiredCommand.removedAfter(
         server,
-        ENVIRONMENT,
+        environmentFile,
         () ->
             RequiredCommand.removedAfter(
-                server, CONFIG, () -> RequiredCommand.run(server, prepared(server, snapshot))));
+                server, configFile, () -> RequiredCommand.run(server, prepared(server, snapshot))));
   }
 
   /** Writes the files for the reset, and returns its command. */
-  private static Command prepared(NodeShell server, String snapshot) {
-    K3sOptions options = K3sOptions.on(server);
+  private Command prepared(NodeShell server, String snapshot) {
+    K3sOptions options = flavor.options(server);
     List<String> line =
         new ArrayList<>(
             List.of(
@@ -48,31 +55,31 @@ final class ClusterReset {
                 "--collect",
                 "--quiet",
                 "--unit",
-                UNIT,
+                unit,
                 "--property",
                 "RuntimeMaxSec=" + LIMIT.toSeconds()));
     String environment = options.environmentAlone();
     if (!environment.isEmpty()) {
-      server.write(ENVIRONMENT, environment.getBytes(StandardCharsets.UTF_8), "0600");
-      line.addAll(List.of("--property", "EnvironmentFile=" + ENVIRONMENT));
+      server.write(environmentFile, environment.getBytes(StandardCharsets.UTF_8), "0600");
+      line.addAll(List.of("--property", "EnvironmentFile=" + environmentFile));
     }
     line.addAll(List.of(options.files().program(), "server"));
     String alone = options.alone();
     if (!alone.isEmpty()) {
-      server.write(CONFIG, alone.getBytes(StandardCharsets.UTF_8), "0600");
-      line.addAll(List.of("--config", CONFIG));
+      server.write(configFile, alone.getBytes(StandardCharsets.UTF_8), "0600");
+      line.addAll(List.of("--config", configFile));
     }
-    if (!options.sources().contains(K3sFiles.CONFIG)) {
+    if (!options.sources().contains(flavor.config())) {
       // On a new machine, k3s creates another token unless this option names the file.
-      K3sBootstrap.keepToken(server);
-      line.addAll(List.of("--token-file", K3sFiles.JOIN_TOKEN));
+      new K3sBootstrap(flavor).keepToken(server);
+      line.addAll(List.of("--token-file", flavor.joinToken()));
     }
     line.addAll(List.of("--cluster-reset", "--cluster-reset-restore-path", snapshot));
     return Command.of(line).within(LIMIT.plusSeconds(10));
   }
 
   /** True if a reset is running. */
-  static boolean isRunning(NodeShell server) {
-    return K3sService.isBusy(server, UNIT);
+  boolean isRunning(NodeShell server) {
+    return K3sService.isBusy(server, unit);
   }
 }

@@ -30,9 +30,15 @@ class K3sBackup implements Backup {
   private static final String REFUSED = "Internal error occurred: etcd-snapshot error";
   private static final String SERVICE_KEY = "/service.key";
 
+  private final Flavor flavor;
+
+  K3sBackup(Flavor flavor) {
+    this.flavor = flavor;
+  }
+
   @Override
   public Snapshot saveSnapshot(NodeShell controlPlane) {
-    K3sFiles paths = K3sFiles.on(controlPlane);
+    K3sFiles paths = flavor.files(controlPlane);
     String folder = emptyFolder(controlPlane, paths);
     save(controlPlane, paths, folder);
     // k3s adds the node name and the time to the file name. The folder contains only this file.
@@ -76,7 +82,7 @@ class K3sBackup implements Backup {
 
   @Override
   public List<String> identity(NodeShell node) {
-    K3sFiles paths = K3sFiles.on(node);
+    K3sFiles paths = flavor.files(node);
     List<String> files = new ArrayList<>(List.of(paths.token(), paths.agentToken()));
     for (String authority :
         List.of("client-ca", "server-ca", "request-header-ca", "etcd/server-ca", "etcd/peer-ca")) {
@@ -100,10 +106,10 @@ class K3sBackup implements Backup {
   @Override
   public SortedMap<String, byte[]> configuration(NodeShell controlPlane, NodeRole role) {
     SortedMap<String, byte[]> files = new TreeMap<>();
-    K3sOptions options = K3sOptions.on(controlPlane);
+    K3sOptions options = flavor.options(controlPlane);
     List<String> paths = new ArrayList<>(options.sources());
     paths.add(options.files().encryption());
-    paths.add(options.value("private-registry").orElse(K3sFiles.ETC + "/registries.yaml"));
+    paths.add(options.value("private-registry").orElse(flavor.etc() + "/registries.yaml"));
     for (String path : paths) {
       RequiredCommand.readIfPresent(controlPlane, path)
           .ifPresent(content -> files.put(path, content));
@@ -114,7 +120,7 @@ class K3sBackup implements Backup {
   @Override
   public List<String> missingFrom(Map<String, byte[]> configuration, NodeRole role) {
     // The unit file alone can contain all options.
-    return configuration.isEmpty() ? List.of(K3sFiles.CONFIG) : List.of();
+    return configuration.isEmpty() ? List.of(flavor.config()) : List.of();
   }
 
   @Override
@@ -125,7 +131,7 @@ class K3sBackup implements Backup {
   @Override
   public String mark(NodeShell controlPlane) {
     return RequiredCommand.readIfPresent(
-            controlPlane, K3sFiles.on(controlPlane).tls() + SERVICE_KEY)
+            controlPlane, flavor.files(controlPlane).tls() + SERVICE_KEY)
         .map(Sha256::hex)
         .orElse("");
   }

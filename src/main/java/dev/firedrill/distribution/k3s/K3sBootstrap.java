@@ -19,14 +19,16 @@ import java.util.Optional;
  * written to files that only root can read, never to a command line. The token stays on the
  * machine, because a server that loses its data needs it to join again.
  */
-final class K3sBootstrap implements Bootstrap {
+record K3sBootstrap(Flavor flavor) implements Bootstrap {
 
   /** Written after a successful start or join. */
-  private static final String JOINED = K3sFiles.ETC + "/.firedrill-joined";
+  private String joined() {
+    return flavor.etc() + "/.firedrill-joined";
+  }
 
   @Override
   public boolean hasJoined(NodeShell node) {
-    return RequiredCommand.exists(node, JOINED);
+    return RequiredCommand.exists(node, joined());
   }
 
   /**
@@ -42,17 +44,17 @@ final class K3sBootstrap implements Bootstrap {
   public void initialise(NodeShell first, Topology topology, Version version) {
     Machine machine = topology.machine(topology.firstControlPlane());
     requireRelease(first, version);
-    configure(first, K3sConfiguration.first(topology, machine));
-    K3sService.SERVER.enable(first);
+    configure(first, K3sConfiguration.first(flavor, topology, machine));
+    flavor.server().enable(first);
     joinOthersLater(first, machine, topology);
-    first.write(JOINED, new byte[0], "0600");
+    first.write(joined(), new byte[0], "0600");
   }
 
   /** Otherwise the server would create a new cluster after a loss of its data. */
-  private static void joinOthersLater(NodeShell first, Machine machine, Topology topology) {
+  private void joinOthersLater(NodeShell first, Machine machine, Topology topology) {
     if (!topology.otherControlPlanes().isEmpty()) {
       keepToken(first);
-      configure(first, K3sConfiguration.joining(topology, machine));
+      configure(first, K3sConfiguration.joining(flavor, topology, machine));
     }
   }
 
@@ -65,15 +67,15 @@ final class K3sBootstrap implements Bootstrap {
       Map<String, byte[]> saved) {
     requireRelease(node, version);
     keepToken(node);
-    configure(node, K3sConfiguration.rebuilt(topology, machine));
-    K3sService.SERVER.enable(node);
+    configure(node, K3sConfiguration.rebuilt(flavor, topology, machine));
+    flavor.server().enable(node);
     joinOthersLater(node, machine, topology);
-    node.write(JOINED, new byte[0], "0600");
+    node.write(joined(), new byte[0], "0600");
   }
 
   @Override
   public JoinTicket issueTicket(NodeShell controlPlane, NodeRole role) {
-    K3sFiles paths = K3sFiles.on(controlPlane);
+    K3sFiles paths = flavor.files(controlPlane);
     String file = role == NodeRole.CONTROL_PLANE ? paths.token() : paths.agentToken();
     return new K3sTicket(new String(controlPlane.read(file), StandardCharsets.UTF_8).strip());
   }
@@ -82,7 +84,7 @@ final class K3sBootstrap implements Bootstrap {
   @Override
   public Optional<String> nameConflict(NodeShell node, KubernetesClient client) {
     String name = node.node().value();
-    String secret = name + ".node-password.k3s";
+    String secret = name + ".node-password." + flavor;
     boolean taken =
         !RequiredCommand.exists(node, K3sFiles.NODE_PASSWORD)
             && client.nodes().withName(name).get() != null
@@ -95,19 +97,19 @@ final class K3sBootstrap implements Bootstrap {
   @Override
   public void join(NodeShell node, Machine machine, Topology topology, JoinTicket ticket) {
     byte[] token = K3sTicket.of(ticket).token().getBytes(StandardCharsets.UTF_8);
-    node.write(K3sFiles.JOIN_TOKEN, token, "0600");
-    configure(node, K3sConfiguration.joining(topology, machine));
+    node.write(flavor.joinToken(), token, "0600");
+    configure(node, K3sConfiguration.joining(flavor, topology, machine));
     service(machine).enable(node);
-    node.write(JOINED, new byte[0], "0600");
+    node.write(joined(), new byte[0], "0600");
   }
 
   /** An older release cannot read the data of a newer one. */
-  private static void requireRelease(NodeShell node, Version version) {
-    String installed = K3sProgram.installed(node);
+  private void requireRelease(NodeShell node, Version version) {
+    String installed = K3sProgram.installed(flavor, node);
     if (!installed.equals(version.toString())) {
       throw UnexpectedContent.on(
           node.node(),
-          K3sFiles.on(node).program(),
+          flavor.files(node).program(),
           version.toString(),
           installed,
           "create the machine from the image of that release; nothing was changed");
@@ -119,27 +121,29 @@ final class K3sBootstrap implements Bootstrap {
    *
    * @throws UnexpectedContent if it has no token
    */
-  static void keepToken(NodeShell server) {
-    String token = K3sFiles.on(server).token();
+  void keepToken(NodeShell server) {
+    String token = flavor.files(server).token();
     if (!RequiredCommand.exists(server, token)) {
       throw UnexpectedContent.on(
           server.node(),
           token,
           "the token of the cluster",
           "no such file",
-          "restore the PKI first; k3s would create another token, which cannot decrypt the join"
+          "restore the PKI first; "
+              + flavor
+              + " would create another token, which cannot decrypt the join"
               + " data"
               + " in etcd");
     }
-    server.write(K3sFiles.JOIN_TOKEN, server.read(token), "0600");
+    server.write(flavor.joinToken(), server.read(token), "0600");
   }
 
-  private static K3sService service(Machine machine) {
-    return machine.role() == NodeRole.CONTROL_PLANE ? K3sService.SERVER : K3sService.AGENT;
+  private K3sService service(Machine machine) {
+    return machine.role() == NodeRole.CONTROL_PLANE ? flavor.server() : flavor.agent();
   }
 
-  private static void configure(NodeShell node, String configuration) {
-    node.write(K3sFiles.CONFIG, configuration.getBytes(StandardCharsets.UTF_8), "0600");
+  private void configure(NodeShell node, String configuration) {
+    node.write(flavor.config(), configuration.getBytes(StandardCharsets.UTF_8), "0600");
   }
 
   @Override

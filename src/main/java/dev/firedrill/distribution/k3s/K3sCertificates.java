@@ -21,49 +21,49 @@ import java.util.stream.Stream;
  * moves the leaf certificates and keys of a node away, and the next start creates new ones. Agents
  * request theirs from a server. Every start also renews certificates that expire within 90 days.
  */
-final class K3sCertificates implements Certificates {
+record K3sCertificates(Flavor flavor) implements Certificates {
 
   /** Clients of the API reload their files every 5 minutes and for every new connection. */
   private static final Duration REREAD = Duration.ofSeconds(330);
 
   @Override
   public List<String> names() {
-    return K3sPlaces.names();
+    return K3sPlaces.names(flavor);
   }
 
   @Override
   public List<CertificatePlace> places(NodeShell node, NodeRole role) {
-    return K3sPlaces.of(K3sFiles.on(node), role);
+    return K3sPlaces.of(flavor.files(node), role);
   }
 
   @Override
   public List<NodeCertificate> inUse(NodeShell node, NodeRole role) {
-    K3sFiles paths = K3sFiles.on(node);
-    if (K3sService.on(node).isPresent() && !RequiredCommand.exists(node, paths.agent())) {
+    K3sFiles paths = flavor.files(node);
+    if (flavor.service(node).isPresent() && !RequiredCommand.exists(node, paths.agent())) {
       throw UnexpectedContent.on(
           node.node(),
           paths.agent(),
-          "the certificates of k3s",
+          "the certificates of " + flavor,
           "no such folder",
-          "write the folder that k3s uses as \"data-dir\" into " + K3sFiles.CONFIG);
+          "write the folder that " + flavor + " uses as \"data-dir\" into " + flavor.config());
     }
     return Stream.concat(
             K3sPlaces.of(paths, role).stream()
                 .flatMap(place -> CertificateFiles.read(node, place).stream()),
-            K3sPlaces.served(role).stream().flatMap(served -> served.on(node).stream()))
+            K3sPlaces.served(flavor, role).stream().flatMap(served -> served.on(node).stream()))
         .toList();
   }
 
   @Override
   public void renewAll(NodeShell controlPlane) {
-    RequiredCommand.run(controlPlane, K3sFiles.on(controlPlane).command("certificate", "rotate"));
+    RequiredCommand.run(controlPlane, flavor.files(controlPlane).command("certificate", "rotate"));
   }
 
   @Override
   public void renewAgent(NodeShell signer, NodeShell node) {
-    if (K3sService.on(node).filter(service -> service == K3sService.AGENT).isPresent()) {
+    if (flavor.service(node).filter(flavor.agent()::equals).isPresent()) {
       renewAll(node);
-      K3sService.AGENT.restart(node);
+      flavor.agent().restart(node);
     }
   }
 
@@ -80,18 +80,18 @@ final class K3sCertificates implements Certificates {
 
   @Override
   public List<String> kubeconfigs(NodeShell node, NodeRole role) {
-    K3sFiles paths = K3sFiles.on(node);
+    K3sFiles paths = flavor.files(node);
     Stream<String> ofAgent =
-        Stream.of("kubelet", "kubeproxy", "k3scontroller")
+        Stream.of("kubelet", "kubeproxy", flavor + "controller")
             .map(user -> paths.agent() + "/" + user + ".kubeconfig");
     return role == NodeRole.CONTROL_PLANE
         ? Stream.concat(ofServer(paths), ofAgent).toList()
         : ofAgent.toList();
   }
 
-  private static Stream<String> ofServer(K3sFiles paths) {
+  private Stream<String> ofServer(K3sFiles paths) {
     return Stream.concat(
-        Stream.of(K3sFiles.KUBECONFIG),
+        Stream.of(flavor.kubeconfig()),
         Stream.of("admin", "supervisor", "controller", "scheduler", "cloud-controller")
             .map(user -> paths.server() + "/cred/" + user + ".kubeconfig"));
   }
@@ -104,16 +104,16 @@ final class K3sCertificates implements Certificates {
 
   @Override
   public CertificatePlace apiAuthority(NodeShell node) {
-    return K3sPlaces.apiAuthority(K3sFiles.on(node));
+    return K3sPlaces.apiAuthority(flavor.files(node));
   }
 
   @Override
   public void putAuthority(NodeShell node, CertificatePlace authority, byte[] certificate) {
-    throw UnsupportedOnK3s.yet("replacing a CA");
+    throw UnsupportedOnK3s.yet(flavor, "replacing a CA");
   }
 
   @Override
   public void trustAuthority(NodeShell node, NodeRole role, byte[] certificate) {
-    throw UnsupportedOnK3s.yet("replacing a CA");
+    throw UnsupportedOnK3s.yet(flavor, "replacing a CA");
   }
 }

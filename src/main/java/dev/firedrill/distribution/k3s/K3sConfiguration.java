@@ -28,11 +28,20 @@ final class K3sConfiguration {
       cluster-cidr: %s
       service-cidr: %s
       cluster-dns: %s
-      disable: [traefik, servicelb, metrics-server, local-storage]
-      disable-helm-controller: true
+      %s
       node-taint: ["node-role.kubernetes.io/control-plane:NoSchedule"]
       write-kubeconfig-mode: "0600"
       """;
+
+  private static final String DISABLED =
+      "disable: [traefik, servicelb, metrics-server, local-storage]\ndisable-helm-controller: true";
+
+  /** RKE2 needs its Helm controller, which installs the pod network and CoreDNS. */
+  private static final String DISABLED_ON_RKE2 =
+      "disable: [rke2-ingress-nginx, rke2-metrics-server]";
+
+  /** The port at which machines join an RKE2 server. k3s uses the port of the API. */
+  static final int SUPERVISOR = 9345;
 
   /** Ends the keys for additional flags, for example {@code kube-apiserver-arg}. */
   static final String FLAGS = "-arg";
@@ -48,33 +57,43 @@ final class K3sConfiguration {
 
   private K3sConfiguration() {}
 
-  /** The server that creates the cluster. It uses SQLite unless its configuration asks for etcd. */
-  static String first(Topology topology, Machine machine) {
-    String etcd = topology.datastore() == Datastore.ETCD ? "cluster-init: true\n" : "";
-    return etcd + server(topology, machine);
+  /**
+   * The server that creates the cluster. k3s uses SQLite unless its configuration asks for etcd.
+   */
+  static String first(Flavor flavor, Topology topology, Machine machine) {
+    String etcd =
+        flavor == Flavor.K3S && topology.datastore() == Datastore.ETCD
+            ? "cluster-init: true\n"
+            : "";
+    return etcd + server(flavor, topology, machine);
   }
 
   /** The first server of a rebuilt cluster. It uses the restored token. */
-  static String rebuilt(Topology topology, Machine machine) {
-    return "token-file: " + K3sFiles.JOIN_TOKEN + "\n" + first(topology, machine);
+  static String rebuilt(Flavor flavor, Topology topology, Machine machine) {
+    return "token-file: " + flavor.joinToken() + "\n" + first(flavor, topology, machine);
   }
 
   /** A server or agent that joins. */
-  static String joining(Topology topology, Machine machine) {
-    String join = JOINING.formatted(topology.controlPlaneEndpoint(), K3sFiles.JOIN_TOKEN);
+  static String joining(Flavor flavor, Topology topology, Machine machine) {
+    String api = topology.controlPlaneEndpoint();
+    String join =
+        JOINING.formatted(
+            flavor == Flavor.RKE2 ? HostPort.of(HostPort.host(api), SUPERVISOR) : api,
+            flavor.joinToken());
     return machine.role() == NodeRole.CONTROL_PLANE
-        ? join + server(topology, machine)
+        ? join + server(flavor, topology, machine)
         : join + NODE.formatted(machine.address());
   }
 
-  private static String server(Topology topology, Machine machine) {
+  private static String server(Flavor flavor, Topology topology, Machine machine) {
     String endpoint = topology.controlPlaneEndpoint();
     return NODE.formatted(machine.address())
         + SERVER.formatted(
             HostPort.host(endpoint),
             topology.podSubnet(),
             topology.serviceSubnet(),
-            Subnet.parse(topology.serviceSubnet()).address(DNS))
+            Subnet.parse(topology.serviceSubnet()).address(DNS),
+            flavor == Flavor.RKE2 ? DISABLED_ON_RKE2 : DISABLED)
         + topology.flags().keySet().stream()
             .map(component -> flags(component, topology.flagsOf(component)))
             .sorted()

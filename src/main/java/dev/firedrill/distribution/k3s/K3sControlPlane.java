@@ -8,23 +8,29 @@ import java.util.List;
 import java.util.Map;
 
 /** A k3s server is one process that includes etcd, so its components stop and start together. */
-final class K3sControlPlane implements ControlPlane {
+class K3sControlPlane implements ControlPlane {
 
-  private static final String SERVER = "k3s-server";
+  private final Flavor flavor;
+  private final String server;
+
+  K3sControlPlane(Flavor flavor) {
+    this.flavor = flavor;
+    this.server = flavor + "-server";
+  }
 
   @Override
   public List<String> parts() {
-    return List.of(SERVER);
+    return List.of(server);
   }
 
   @Override
   public void park(NodeShell controlPlane) {
-    K3sService.SERVER.disable(controlPlane);
+    flavor.server().disable(controlPlane);
   }
 
   @Override
   public void start(NodeShell controlPlane) {
-    K3sService.SERVER.enableAndLetStart(controlPlane);
+    flavor.server().enableAndLetStart(controlPlane);
   }
 
   @Override
@@ -34,12 +40,12 @@ final class K3sControlPlane implements ControlPlane {
 
   @Override
   public void resume(NodeShell controlPlane) {
-    K3sService.SERVER.letStart(controlPlane);
+    flavor.server().letStart(controlPlane);
   }
 
   @Override
   public void end(NodeShell controlPlane) {
-    K3sService.SERVER.stop(controlPlane);
+    flavor.server().stop(controlPlane);
   }
 
   @Override
@@ -56,10 +62,10 @@ final class K3sControlPlane implements ControlPlane {
   @Override
   public List<String> left(NodeShell controlPlane) {
     List<String> left = new ArrayList<>();
-    if (K3sService.SERVER.isLeft(controlPlane)) {
-      left.add(SERVER);
+    if (flavor.server().isLeft(controlPlane)) {
+      left.add(server);
     }
-    if (ClusterReset.isRunning(controlPlane)) {
+    if (new ClusterReset(flavor).isRunning(controlPlane)) {
       left.add("an unfinished cluster reset");
     }
     return left;
@@ -72,16 +78,18 @@ final class K3sControlPlane implements ControlPlane {
 
   @Override
   public List<String> running(NodeShell controlPlane) {
-    return K3sService.SERVER.process(controlPlane).isEmpty() ? List.of() : parts();
+    return flavor.server().process(controlPlane).isEmpty() ? List.of() : parts();
   }
 
   @Override
   public String instance(NodeShell controlPlane, Component component) {
-    return K3sService.SERVER.process(controlPlane);
+    return flavor.server().process(controlPlane);
   }
 
   @Override
   public Map<String, String> olderThanTheirCertificates(NodeShell controlPlane) {
-    return RotatedSince.start(controlPlane).map(file -> Map.of(SERVER, file)).orElse(Map.of());
+    return RotatedSince.start(flavor, controlPlane)
+        .map(file -> Map.of(server, file))
+        .orElse(Map.of());
   }
 }

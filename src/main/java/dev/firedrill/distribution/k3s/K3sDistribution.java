@@ -30,35 +30,42 @@ import java.util.Set;
  */
 public final class K3sDistribution implements Distribution {
 
+  private final Flavor flavor;
   private final boolean sqlite;
 
   /** For clusters with embedded etcd. */
   public K3sDistribution() {
-    this(false);
+    this(Flavor.K3S, false);
   }
 
-  private K3sDistribution(boolean sqlite) {
+  /** For clusters of RKE2, which runs the control plane and etcd as static pods. */
+  public static K3sDistribution rke2() {
+    return new K3sDistribution(Flavor.RKE2, false);
+  }
+
+  private K3sDistribution(Flavor flavor, boolean sqlite) {
+    this.flavor = flavor;
     this.sqlite = sqlite;
   }
 
   @Override
   public Set<Datastore> datastores() {
-    return Set.of(Datastore.values());
+    return flavor == Flavor.RKE2 ? Set.of(Datastore.ETCD) : Set.of(Datastore.values());
   }
 
   @Override
   public Distribution with(Datastore datastore) {
-    return new K3sDistribution(datastore == Datastore.SQLITE);
+    return new K3sDistribution(flavor, flavor == Flavor.K3S && datastore == Datastore.SQLITE);
   }
 
   @Override
   public Datastore datastoreOn(NodeShell controlPlane) {
-    K3sOptions options = K3sOptions.on(controlPlane);
+    K3sOptions options = flavor.options(controlPlane);
     K3sFiles paths = options.files();
     if (options.value("datastore-endpoint").isPresent()) {
       throw UnexpectedContent.on(
           controlPlane.node(),
-          "the options of k3s",
+          "the options of " + flavor,
           "embedded etcd or SQLite",
           "an external database (datastore-endpoint), which Firedrill cannot back up",
           "use the tools of that database; \"firedrill rehearse\" works with this cluster too");
@@ -80,15 +87,15 @@ public final class K3sDistribution implements Distribution {
 
   @Override
   public String name() {
-    return "k3s";
+    return flavor.toString();
   }
 
   @Override
   public Map<String, String> notApplicable() {
-    return sqlite ? UnsupportedOnK3s.withSqlite() : UnsupportedOnK3s.stepsAndFaults();
+    return sqlite ? UnsupportedOnK3s.withSqlite() : UnsupportedOnK3s.stepsAndFaults(flavor);
   }
 
-  /** The process of a server includes its kubelet. */
+  /** The service of a server includes its kubelet. */
   @Override
   public AgentPlacement agentPlacement() {
     return AgentPlacement.INSIDE_CONTROL_PLANE;
@@ -96,81 +103,81 @@ public final class K3sDistribution implements Distribution {
 
   @Override
   public String adminKubeconfig() {
-    return K3sFiles.KUBECONFIG;
+    return flavor.kubeconfig();
   }
 
   @Override
   public Etcd.Credentials etcdCredentials(NodeShell controlPlane) {
-    return K3sFiles.on(controlPlane).etcdCredentials();
+    return flavor.files(controlPlane).etcdCredentials();
   }
 
   @Override
   public Bootstrap bootstrap() {
-    return new K3sBootstrap();
+    return new K3sBootstrap(flavor);
   }
 
   @Override
   public Upgrade upgrade() {
-    return new K3sUpgrade();
+    return new K3sUpgrade(flavor);
   }
 
   @Override
   public Encryption encryption() {
-    return new K3sEncryption();
+    return new K3sEncryption(flavor);
   }
 
   @Override
   public Backup backup() {
-    return sqlite ? new K3sSqliteBackup() : new K3sBackup();
+    return sqlite ? new K3sSqliteBackup() : new K3sBackup(flavor);
   }
 
   @Override
   public BackupSchedule backupSchedule() {
-    return UnsupportedOnK3s.all(BackupSchedule.class, "scheduling backups");
+    return UnsupportedOnK3s.all(flavor, BackupSchedule.class, "scheduling backups");
   }
 
   @Override
   public ControlPlane controlPlane() {
-    return new K3sControlPlane();
+    return flavor == Flavor.RKE2 ? new Rke2ControlPlane() : new K3sControlPlane(flavor);
   }
 
   @Override
   public EtcdNode etcd() {
-    return sqlite ? new K3sSqliteNode() : new K3sEtcdNode();
+    return sqlite ? new K3sSqliteNode() : new K3sEtcdNode(flavor);
   }
 
   @Override
   public ExternalEtcd externalEtcd() {
-    return UnsupportedOnK3s.all(ExternalEtcd.class, "installing external etcd");
+    return UnsupportedOnK3s.all(flavor, ExternalEtcd.class, "installing external etcd");
   }
 
   @Override
   public EtcdUpkeep etcdUpkeep() {
-    return UnsupportedOnK3s.all(EtcdUpkeep.class, "keeping etcd's database small");
+    return UnsupportedOnK3s.all(flavor, EtcdUpkeep.class, "keeping etcd's database small");
   }
 
   @Override
   public ScratchApi scratchApi() {
-    return UnsupportedOnK3s.all(ScratchApi.class, "reading a snapshot by an API server");
+    return UnsupportedOnK3s.all(flavor, ScratchApi.class, "reading a snapshot by an API server");
   }
 
   @Override
   public Inventory inventory() {
-    return new K3sInventory(!sqlite);
+    return flavor == Flavor.RKE2 ? new Rke2Inventory() : new K3sInventory(flavor, !sqlite);
   }
 
   @Override
   public Certificates certificates() {
-    return new K3sCertificates();
+    return new K3sCertificates(flavor);
   }
 
   @Override
   public Installation installation() {
-    return new K3sInstallation(sqlite ? List.of("sqlite3") : List.of("etcdctl", "etcdutl"));
+    return new K3sInstallation(flavor, sqlite ? List.of("sqlite3") : List.of("etcdctl", "etcdutl"));
   }
 
   @Override
   public AuditLog auditLog() {
-    return UnsupportedOnK3s.all(AuditLog.class, "the audit log");
+    return UnsupportedOnK3s.all(flavor, AuditLog.class, "the audit log");
   }
 }

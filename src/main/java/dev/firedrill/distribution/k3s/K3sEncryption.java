@@ -6,36 +6,36 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Optional;
 
 /** k3s stores the encryption configuration in its join data and copies it to each server itself. */
-final class K3sEncryption implements Encryption {
+record K3sEncryption(Flavor flavor) implements Encryption {
 
   @Override
   public String file(NodeShell controlPlane) {
-    return K3sFiles.on(controlPlane).encryption();
+    return flavor.files(controlPlane).encryption();
   }
 
   @Override
   public byte[] generate(NodeShell controlPlane) {
-    throw UnsupportedOnK3s.yet("encrypting Secrets");
+    throw UnsupportedOnK3s.yet(flavor, "encrypting Secrets");
   }
 
   @Override
   public boolean isOwn(byte[] configuration) {
-    throw UnsupportedOnK3s.yet("encrypting Secrets");
+    throw UnsupportedOnK3s.yet(flavor, "encrypting Secrets");
   }
 
   @Override
   public byte[] reading(byte[] own) {
-    throw UnsupportedOnK3s.yet("encrypting Secrets");
+    throw UnsupportedOnK3s.yet(flavor, "encrypting Secrets");
   }
 
   @Override
   public byte[] encrypting(byte[] own) {
-    throw UnsupportedOnK3s.yet("encrypting Secrets");
+    throw UnsupportedOnK3s.yet(flavor, "encrypting Secrets");
   }
 
   @Override
   public boolean hasRead(NodeShell controlPlane) {
-    throw UnsupportedOnK3s.yet("encrypting Secrets");
+    throw UnsupportedOnK3s.yet(flavor, "encrypting Secrets");
   }
 
   @Override
@@ -45,11 +45,11 @@ final class K3sEncryption implements Encryption {
 
   @Override
   public void use(NodeShell controlPlane) {
-    throw UnsupportedOnK3s.yet("encrypting Secrets");
+    throw UnsupportedOnK3s.yet(flavor, "encrypting Secrets");
   }
 
   @Override
   public void note(KubernetesClient client, String file) {
-    throw UnsupportedOnK3s.yet("encrypting Secrets");
+    throw UnsupportedOnK3s.yet(flavor, "encrypting Secrets");
   }
 }

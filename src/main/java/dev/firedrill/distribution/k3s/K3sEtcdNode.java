@@ -11,13 +11,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 
-/** The etcd member in the process of a k3s server. k3s creates its name together with its data. */
-final class K3sEtcdNode implements EtcdNode {
+/** The etcd member of a server. The server creates its name together with its data. */
+record K3sEtcdNode(Flavor flavor) implements EtcdNode {
 
   /** Returns the node name if k3s has not created a member name yet. */
   @Override
   public String memberName(NodeShell controlPlane) {
-    return RequiredCommand.readIfPresent(controlPlane, K3sFiles.on(controlPlane).etcd() + "/name")
+    return RequiredCommand.readIfPresent(controlPlane, flavor.files(controlPlane).etcd() + "/name")
         .map(name -> new String(name, StandardCharsets.UTF_8).strip())
         .orElse(controlPlane.node().value());
   }
@@ -35,23 +35,27 @@ final class K3sEtcdNode implements EtcdNode {
 
   @Override
   public String database(NodeShell controlPlane) {
-    return K3sFiles.on(controlPlane).etcd() + "/member/snap/db";
+    return flavor.files(controlPlane).etcd() + "/member/snap/db";
   }
 
   @Override
   public boolean hasData(NodeShell controlPlane) {
-    return RequiredCommand.exists(controlPlane, K3sFiles.on(controlPlane).etcd() + "/member");
+    return RequiredCommand.exists(controlPlane, flavor.files(controlPlane).etcd() + "/member");
   }
 
   @Override
   public void destroyData(NodeShell controlPlane) {
-    RequiredCommand.run(controlPlane, Command.of("rm", "-rf", K3sFiles.on(controlPlane).etcd()));
-    K3sService.SERVER.kill(controlPlane);
+    RequiredCommand.run(controlPlane, Command.of("rm", "-rf", flavor.files(controlPlane).etcd()));
+    if (flavor == Flavor.RKE2) {
+      Rke2ControlPlane.killEtcd(controlPlane);
+    } else {
+      flavor.server().kill(controlPlane);
+    }
   }
 
   @Override
   public String setDataAside(NodeShell controlPlane, String label) {
-    String folder = K3sFiles.on(controlPlane).etcd();
+    String folder = flavor.files(controlPlane).etcd();
     if (!RequiredCommand.exists(controlPlane, folder)) {
       return "";
     }
@@ -63,10 +67,10 @@ final class K3sEtcdNode implements EtcdNode {
   /** The server joins through the API of another server, which its configuration names. */
   @Override
   public void joinExisting(NodeShell controlPlane, List<String> members) {
-    if (K3sOptions.on(controlPlane).value(K3sOptions.SERVER).isEmpty()) {
+    if (flavor.options(controlPlane).value(K3sOptions.SERVER).isEmpty()) {
       throw UnexpectedContent.on(
           controlPlane.node(),
-          K3sFiles.CONFIG,
+          flavor.config(),
           "the address of another server, as \"server:\"",
           "no such line: without data, this server would create a new cluster",
           "add the address of another server to this file");
@@ -84,7 +88,7 @@ final class K3sEtcdNode implements EtcdNode {
     String first = restoration.members().get(0);
     if (first.equals(restoration.name() + "=" + restoration.peerUrl())) {
       rehearse(controlPlane, restoration.snapshot());
-      ClusterReset.run(controlPlane, restoration.snapshot());
+      new ClusterReset(flavor).run(controlPlane, restoration.snapshot());
     } else {
       setDataAside(controlPlane, restoration.label());
     }
@@ -97,7 +101,7 @@ final class K3sEtcdNode implements EtcdNode {
 
   @Override
   public Snapshot rehearse(NodeShell controlPlane, String file) {
-    String scratch = K3sFiles.on(controlPlane).db() + "/firedrill-rehearsal";
+    String scratch = flavor.files(controlPlane).db() + "/firedrill-rehearsal";
     Command remove = Command.of("rm", "-rf", scratch);
     RequiredCommand.run(controlPlane, remove);
     try {

@@ -2,46 +2,26 @@ package dev.firedrill.distribution.k3s;
 
 import dev.firedrill.commandline.Etcd;
 import dev.firedrill.ports.Command;
-import dev.firedrill.ports.NodeShell;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * The paths of k3s on a machine.
  *
+ * @param flavor k3s or RKE2
  * @param program the program that the service starts
  * @param data the folder with all data of k3s
  */
-record K3sFiles(String program, String data) {
-
-  /** The configuration folder. */
-  static final String ETC = "/etc/rancher/k3s";
-
-  /** The configuration. The machine image adds its own files in {@code config.yaml.d}. */
-  static final String CONFIG = ETC + "/config.yaml";
-
-  /** The token of this machine. k3s needs it again if its data is lost. */
-  static final String JOIN_TOKEN = ETC + "/firedrill-join-token";
-
-  /** The administrator's kubeconfig on a server. */
-  static final String KUBECONFIG = ETC + "/k3s.yaml";
+record K3sFiles(Flavor flavor, String program, String data) {
 
   /** The password with which a machine proves that it owns its node name. */
   static final String NODE_PASSWORD = "/etc/rancher/node/password";
-
-  /** The folder with all data unless {@code --data-dir} names another. */
-  static final String DATA = "/var/lib/rancher/k3s";
-
-  /** Reads the paths from the options of k3s on a machine. */
-  static K3sFiles on(NodeShell node) {
-    return K3sOptions.on(node).files();
-  }
 
   /** A subcommand of k3s that uses the data. */
   Command command(String... arguments) {
     List<String> line = new ArrayList<>(List.of(program));
     line.addAll(List.of(arguments));
-    if (!data.equals(DATA)) {
+    if (!data.equals(flavor.data())) {
       line.addAll(List.of("--data-dir", data));
     }
     return Command.of(line);

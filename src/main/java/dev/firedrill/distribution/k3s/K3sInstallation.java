@@ -5,26 +5,32 @@ import dev.firedrill.ports.Installation;
 import dev.firedrill.ports.NodeShell;
 import java.util.List;
 
-/** k3s is one program, which also contains containerd and the control plane. */
-record K3sInstallation(List<String> tools) implements Installation {
+/**
+ * k3s is one program, which also contains containerd and the control plane. RKE2 needs images for
+ * both.
+ */
+record K3sInstallation(Flavor flavor, List<String> tools) implements Installation {
 
   @Override
   public List<Component> programs() {
-    return List.of(K3sUpgrade.K3S);
+    return List.of(flavor.component());
   }
 
   @Override
   public String path(NodeShell node, Component program) {
-    return K3sFiles.on(node).program();
+    return flavor.files(node).program();
   }
 
   @Override
   public List<String> ctr(NodeShell node) {
-    return List.of(K3sFiles.on(node).program(), "ctr");
+    K3sFiles paths = flavor.files(node);
+    return flavor == Flavor.RKE2
+        ? List.of(paths.data() + "/bin/ctr", "--address", "/run/k3s/containerd/containerd.sock")
+        : List.of(paths.program(), "ctr");
   }
 
   @Override
   public boolean needsImages() {
-    return false;
+    return flavor == Flavor.RKE2;
   }
 }

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /** The versions on a k3s machine: one process contains all components; etcd has its own version. */
-final class K3sInventory implements Inventory {
+class K3sInventory implements Inventory {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -25,6 +25,7 @@ final class K3sInventory implements Inventory {
 
   private static final List<Component> NODE = List.of(Component.KUBE_PROXY, Component.KUBELET);
 
+  private final Flavor flavor;
   private final boolean etcd;
 
   /**
@@ -32,7 +33,8 @@ final class K3sInventory implements Inventory {
    *
    * @param etcd true if each server has an etcd member
    */
-  K3sInventory(boolean etcd) {
+  K3sInventory(Flavor flavor, boolean etcd) {
+    this.flavor = flavor;
     this.etcd = etcd;
   }
 
@@ -40,7 +42,7 @@ final class K3sInventory implements Inventory {
   public Map<Component, String> runningVersions(NodeShell node, NodeRole role) {
     Map<Component, String> versions = new LinkedHashMap<>();
     boolean server = role == NodeRole.CONTROL_PLANE;
-    String running = K3sProgram.running(node, server ? K3sService.SERVER : K3sService.AGENT);
+    String running = K3sProgram.running(node, server ? flavor.server() : flavor.agent());
     if (server) {
       SERVER.forEach(component -> versions.put(component, running));
       if (etcd) {
@@ -70,7 +72,7 @@ final class K3sInventory implements Inventory {
 
   @Override
   public void readLogs(NodeShell node, BiConsumer<String, String> keep) {
-    for (K3sService service : K3sService.values()) {
+    for (K3sService service : flavor.services()) {
       CommandResult log = node.run(service.log());
       if (log.succeeded() && !log.stdout().isBlank()) {
         keep.accept(service.unit(), log.stdout());
@@ -78,8 +80,8 @@ final class K3sInventory implements Inventory {
     }
   }
 
-  private static String etcd(NodeShell node) {
-    CommandResult status = node.run(Command.of(Etcd.status(K3sFiles.on(node).etcdCredentials())));
+  private String etcd(NodeShell node) {
+    CommandResult status = node.run(Command.of(Etcd.status(flavor.files(node).etcdCredentials())));
     if (!status.succeeded()) {
       return "";
     }

@@ -29,27 +29,25 @@ final class K3sOptions {
 
   private static final YAMLMapper YAML = new YAMLMapper();
 
-  /** The path that the installer of k3s uses by default. */
-  private static final String PROGRAM = "/usr/local/bin/k3s";
-
   private static final String CONFIG = "config";
 
   private static final Map<String, String> VARIABLES =
       Map.of(
           CONFIG,
-          "K3S_CONFIG_FILE",
+          "_CONFIG_FILE",
           "data-dir",
-          "K3S_DATA_DIR",
+          "_DATA_DIR",
           "datastore-endpoint",
-          "K3S_DATASTORE_ENDPOINT",
+          "_DATASTORE_ENDPOINT",
           "node-name",
-          "K3S_NODE_NAME",
+          "_NODE_NAME",
           SERVER,
-          "K3S_URL");
+          "_URL");
 
   private static final Map<String, String> SHORT =
       Map.of("c", CONFIG, "d", "data-dir", "s", SERVER);
 
+  private final Flavor flavor;
   private final NodeShell node;
   private final SystemdUnit unit;
   private final List<String> sources;
@@ -57,19 +55,25 @@ final class K3sOptions {
 
   private record Option(List<String> values, String source) {}
 
-  private K3sOptions(NodeShell node, String service) {
+  /**
+   * Reads the options.
+   *
+   * @throws UnexpectedContent if a configuration file is not YAML
+   */
+  K3sOptions(Flavor flavor, NodeShell node, String service) {
+    this.flavor = flavor;
     this.node = node;
     this.unit = SystemdUnit.on(node, service);
     this.sources = new ArrayList<>(unit.files());
     String source = "the service " + service;
     VARIABLES.forEach(
         (name, variable) ->
-            Optional.ofNullable(unit.environment().get(variable))
+            Optional.ofNullable(unit.environment().get(flavor.name() + variable))
                 .ifPresent(value -> options.put(name, new Option(List.of(value), source))));
     Map<String, Option> arguments = arguments(unit.command(), source);
     // The command line can name the configuration file.
     options.putAll(arguments);
-    String config = value(CONFIG).orElse(K3sFiles.CONFIG);
+    String config = value(CONFIG).orElse(flavor.config());
     read(config);
     node.run(Command.of("ls", config + ".d"))
         .stdout()
@@ -78,15 +82,6 @@ final class K3sOptions {
         .sorted()
         .forEach(name -> read(config + ".d/" + name));
     options.putAll(arguments);
-  }
-
-  /**
-   * Reads the options. A machine without an enabled service counts as a stopped server.
-   *
-   * @throws UnexpectedContent if a configuration file is not YAML
-   */
-  static K3sOptions on(NodeShell node) {
-    return new K3sOptions(node, K3sService.on(node).orElse(K3sService.SERVER).unit());
   }
 
   private static Map<String, Option> arguments(List<String> words, String source) {
@@ -120,7 +115,11 @@ final class K3sOptions {
           .forEach(each -> put(each.getKey(), each.getValue(), file));
     } catch (IOException e) {
       throw UnexpectedContent.on(
-          node.node(), file, "YAML", "another content", "repair it: k3s cannot start with it");
+          node.node(),
+          file,
+          "YAML",
+          "another content",
+          "repair it: " + flavor + " cannot start with it");
     }
   }
 
@@ -152,8 +151,12 @@ final class K3sOptions {
   /** The paths that follow from the options. */
   K3sFiles files() {
     return new K3sFiles(
-        unit.command().stream().filter(word -> word.endsWith("/k3s")).findFirst().orElse(PROGRAM),
-        value("data-dir").map(folder -> folder.replaceFirst("/+$", "")).orElse(K3sFiles.DATA));
+        flavor,
+        unit.command().stream()
+            .filter(word -> word.endsWith("/" + flavor))
+            .findFirst()
+            .orElse("/usr/local/bin/" + flavor),
+        value("data-dir").map(folder -> folder.replaceFirst("/+$", "")).orElse(flavor.data()));
   }
 
   /** The additional flags of the components of Kubernetes. */
@@ -195,7 +198,7 @@ final class K3sOptions {
   /** The environment of the service for {@link #alone}, as a file for systemd. */
   String environmentAlone() {
     Map<String, String> environment = new TreeMap<>(unit.environment());
-    environment.keySet().removeAll(VARIABLES.values());
+    VARIABLES.values().forEach(variable -> environment.remove(flavor.name() + variable));
     return environment.entrySet().stream()
         .map(each -> "%s='%s'\n".formatted(each.getKey(), each.getValue()))
         .collect(Collectors.joining());

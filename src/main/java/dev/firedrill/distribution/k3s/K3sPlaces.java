@@ -27,71 +27,79 @@ final class K3sPlaces {
 
   private static final CertificatePlace API_AUTHORITY = authority("server-ca", SERVERS);
 
-  private static final List<CertificatePlace> SERVER =
-      List.of(
-          leaf("client-admin", CLIENTS),
-          leaf("client-controller", CLIENTS),
-          leaf("client-scheduler", CLIENTS),
-          leaf("client-kube-apiserver", CLIENTS),
-          leaf("client-kube-proxy", CLIENTS),
-          leaf("client-k3s-controller", CLIENTS),
-          leaf("client-k3s-cloud-controller", CLIENTS),
-          leaf("client-supervisor", CLIENTS),
-          leaf("client-auth-proxy", PROXY),
-          leaf("serving-kube-apiserver", SERVERS),
-          leaf("etcd/client", ETCD),
-          leaf("etcd/server-client", ETCD),
-          leaf("etcd/peer-server-client", PEERS),
-          new CertificatePlace("k3s.yaml", K3sFiles.KUBECONFIG, CLIENTS, Kind.KUBECONFIG),
-          new CertificatePlace(
-              "dynamic-cert", TLS + "/dynamic-cert.json", SERVERS, Kind.SELF_RENEWED),
-          authority("client-ca", CLIENTS),
-          API_AUTHORITY,
-          authority("request-header-ca", PROXY),
-          authority("etcd/server-ca", ETCD),
-          authority("etcd/peer-ca", PEERS));
+  private static List<CertificatePlace> ofServer(Flavor flavor) {
+    return List.of(
+        leaf("client-admin", CLIENTS),
+        leaf("client-controller", CLIENTS),
+        leaf("client-scheduler", CLIENTS),
+        leaf("client-kube-apiserver", CLIENTS),
+        leaf("client-kube-proxy", CLIENTS),
+        leaf("client-" + flavor + "-controller", CLIENTS),
+        leaf("client-" + flavor + "-cloud-controller", CLIENTS),
+        leaf("client-supervisor", CLIENTS),
+        leaf("client-auth-proxy", PROXY),
+        leaf("serving-kube-apiserver", SERVERS),
+        leaf("etcd/client", ETCD),
+        leaf("etcd/server-client", ETCD),
+        leaf("etcd/peer-server-client", PEERS),
+        new CertificatePlace(flavor + ".yaml", flavor.kubeconfig(), CLIENTS, Kind.KUBECONFIG),
+        new CertificatePlace(
+            "dynamic-cert", TLS + "/dynamic-cert.json", SERVERS, Kind.SELF_RENEWED),
+        authority("client-ca", CLIENTS),
+        API_AUTHORITY,
+        authority("request-header-ca", PROXY),
+        authority("etcd/server-ca", ETCD),
+        authority("etcd/peer-ca", PEERS));
+  }
 
-  private static final List<CertificatePlace> AGENT =
-      List.of(
-          agent("client-kubelet", "client-kubelet", CLIENTS, Kind.AGENT_CLIENT),
-          agent("agent/client-kube-proxy", "client-kube-proxy", CLIENTS, Kind.LEAF),
-          agent("agent/client-k3s-controller", "client-k3s-controller", CLIENTS, Kind.LEAF),
-          agent("serving-kubelet", "serving-kubelet", SERVERS, Kind.AGENT_SERVING),
-          agent("agent/client-ca", "client-ca", CLIENTS, Kind.AUTHORITY),
-          agent("agent/server-ca", "server-ca", SERVERS, Kind.AUTHORITY));
+  private static List<CertificatePlace> ofAgent(Flavor flavor) {
+    return List.of(
+        agent("client-kubelet", "client-kubelet", CLIENTS, Kind.AGENT_CLIENT),
+        agent("agent/client-kube-proxy", "client-kube-proxy", CLIENTS, Kind.LEAF),
+        agent(
+            "agent/client-" + flavor + "-controller",
+            "client-" + flavor + "-controller",
+            CLIENTS,
+            Kind.LEAF),
+        agent("serving-kubelet", "serving-kubelet", SERVERS, Kind.AGENT_SERVING),
+        agent("agent/client-ca", "client-ca", CLIENTS, Kind.AUTHORITY),
+        agent("agent/server-ca", "server-ca", SERVERS, Kind.AUTHORITY));
+  }
 
   static final ServedCertificate KUBELET = new ServedCertificate("kubelet", 10250);
 
   /** Controller managers and the scheduler create their serving certificates at each start. */
-  private static final List<ServedCertificate> SERVED =
-      List.of(
-          new ServedCertificate("k3s", 6443),
-          new ServedCertificate("kube-apiserver", 6444),
-          new ServedCertificate("etcd", 2379),
-          new ServedCertificate("etcd peer", 2380),
-          new ServedCertificate("etcd http", 2382),
-          new ServedCertificate("kube-controller-manager", 10257),
-          new ServedCertificate("cloud-controller-manager", 10258),
-          new ServedCertificate("kube-scheduler", 10259),
-          KUBELET);
+  private static List<ServedCertificate> servedByServer(Flavor flavor) {
+    return List.of(
+        new ServedCertificate(
+            flavor.toString(), flavor == Flavor.RKE2 ? K3sConfiguration.SUPERVISOR : 6443),
+        new ServedCertificate("kube-apiserver", flavor == Flavor.RKE2 ? 6443 : 6444),
+        new ServedCertificate("etcd", 2379),
+        new ServedCertificate("etcd peer", 2380),
+        new ServedCertificate("etcd http", 2382),
+        new ServedCertificate("kube-controller-manager", 10257),
+        new ServedCertificate("cloud-controller-manager", 10258),
+        new ServedCertificate("kube-scheduler", 10259),
+        KUBELET);
+  }
 
   private K3sPlaces() {}
 
-  static List<String> names() {
-    return of(NodeRole.CONTROL_PLANE)
+  static List<String> names(Flavor flavor) {
+    return of(flavor, NodeRole.CONTROL_PLANE)
         .filter(CertificatePlace::canExpire)
         .map(CertificatePlace::name)
         .toList();
   }
 
   static List<CertificatePlace> of(K3sFiles paths, NodeRole role) {
-    return of(role).map(place -> below(paths, place)).toList();
+    return of(paths.flavor(), role).map(place -> below(paths, place)).toList();
   }
 
-  private static Stream<CertificatePlace> of(NodeRole role) {
+  private static Stream<CertificatePlace> of(Flavor flavor, NodeRole role) {
     return role == NodeRole.CONTROL_PLANE
-        ? Stream.concat(SERVER.stream(), AGENT.stream())
-        : AGENT.stream();
+        ? Stream.concat(ofServer(flavor).stream(), ofAgent(flavor).stream())
+        : ofAgent(flavor).stream();
   }
 
   static CertificatePlace apiAuthority(K3sFiles paths) {
@@ -107,8 +115,8 @@ final class K3sPlaces {
         place.kind());
   }
 
-  static List<ServedCertificate> served(NodeRole role) {
-    return role == NodeRole.CONTROL_PLANE ? SERVED : List.of(KUBELET);
+  static List<ServedCertificate> served(Flavor flavor, NodeRole role) {
+    return role == NodeRole.CONTROL_PLANE ? servedByServer(flavor) : List.of(KUBELET);
   }
 
   private static CertificatePlace leaf(String name, String authority) {

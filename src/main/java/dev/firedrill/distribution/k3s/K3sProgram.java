@@ -20,14 +20,14 @@ final class K3sProgram {
   }
 
   /** True if the running release is the installed one. */
-  static boolean runsWhatIsInstalled(NodeShell node, K3sService service) {
+  static boolean runsWhatIsInstalled(Flavor flavor, NodeShell node, K3sService service) {
     String running = running(node, service);
-    return !running.isEmpty() && running.equals(installed(node));
+    return !running.isEmpty() && running.equals(installed(flavor, node));
   }
 
   /** The installed release; empty if k3s is not installed. */
-  static String installed(NodeShell node) {
-    return version(node, K3sFiles.on(node).program());
+  static String installed(Flavor flavor, NodeShell node) {
+    return version(node, flavor.files(node).program());
   }
 
   /** The first release in the output of a command; empty if there is none. */

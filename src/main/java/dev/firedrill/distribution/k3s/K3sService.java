@@ -7,34 +7,15 @@ import dev.firedrill.ports.CommandResult;
 import dev.firedrill.ports.NodeShell;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /**
- * The systemd unit of k3s: {@code k3s} on a server, {@code k3s-agent} on an agent. The start
- * command waits until k3s reports that it is ready.
+ * The systemd unit of a server or of an agent. The start command waits until the process reports
+ * that it is ready.
  */
-enum K3sService {
-  SERVER("k3s"),
-  AGENT("k3s-agent");
+record K3sService(String unit) {
 
   /** A joining server waits until it is an etcd member and has downloaded its data. */
   private static final Duration LIMIT = Duration.ofMinutes(5);
-
-  private final String unit;
-
-  K3sService(String unit) {
-    this.unit = unit;
-  }
-
-  /** The enabled service of the machine, if any. */
-  static Optional<K3sService> on(NodeShell node) {
-    for (K3sService service : values()) {
-      if (node.run(Systemctl.isEnabled(service.unit)).succeeded()) {
-        return Optional.of(service);
-      }
-    }
-    return Optional.empty();
-  }
 
   /** Enables and starts the service. */
   void enable(NodeShell node) {
@@ -69,11 +50,6 @@ enum K3sService {
   /** Kills the process, as in a crash. */
   void kill(NodeShell node) {
     RequiredCommand.run(node, Systemctl.killMain(unit));
-  }
-
-  /** The name of the unit. */
-  String unit() {
-    return unit;
   }
 
   /** Prints the end of the log; empty if the service never ran. */

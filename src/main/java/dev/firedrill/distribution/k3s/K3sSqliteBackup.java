@@ -12,9 +12,13 @@ import dev.firedrill.ports.NodeShell;
  */
 final class K3sSqliteBackup extends K3sBackup {
 
+  K3sSqliteBackup() {
+    super(Flavor.K3S);
+  }
+
   @Override
   public Snapshot saveSnapshot(NodeShell controlPlane) {
-    K3sFiles paths = K3sFiles.on(controlPlane);
+    K3sFiles paths = Flavor.K3S.files(controlPlane);
     String copy = emptyFolder(controlPlane, paths) + "/state.db";
     RequiredCommand.run(controlPlane, Sqlite.copy(paths.sqlite(), copy));
     return K3sSqliteNode.read(controlPlane, copy);

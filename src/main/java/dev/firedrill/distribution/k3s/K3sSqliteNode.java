@@ -35,12 +35,12 @@ final class K3sSqliteNode implements EtcdNode {
   /** SQLite has no elections. An interruption may be as long as with one etcd member. */
   @Override
   public Duration electionTimeout() {
-    return new K3sEtcdNode().electionTimeout();
+    return new K3sEtcdNode(Flavor.K3S).electionTimeout();
   }
 
   @Override
   public String database(NodeShell controlPlane) {
-    return K3sFiles.on(controlPlane).sqlite();
+    return Flavor.K3S.files(controlPlane).sqlite();
   }
 
   @Override
@@ -50,13 +50,13 @@ final class K3sSqliteNode implements EtcdNode {
 
   @Override
   public void destroyData(NodeShell controlPlane) {
-    RequiredCommand.run(controlPlane, Command.of("rm", "-rf", K3sFiles.on(controlPlane).db()));
-    K3sService.SERVER.kill(controlPlane);
+    RequiredCommand.run(controlPlane, Command.of("rm", "-rf", Flavor.K3S.files(controlPlane).db()));
+    Flavor.K3S.server().kill(controlPlane);
   }
 
   @Override
   public String setDataAside(NodeShell controlPlane, String label) {
-    String folder = K3sFiles.on(controlPlane).db();
+    String folder = Flavor.K3S.files(controlPlane).db();
     if (!RequiredCommand.exists(controlPlane, folder)) {
       return "";
     }
@@ -80,7 +80,7 @@ final class K3sSqliteNode implements EtcdNode {
     read(controlPlane, restoration.snapshot());
     setDataAside(controlPlane, restoration.label());
     RequiredCommand.run(
-        controlPlane, Command.of("mkdir", "-p", "-m", "0700", K3sFiles.on(controlPlane).db()));
+        controlPlane, Command.of("mkdir", "-p", "-m", "0700", Flavor.K3S.files(controlPlane).db()));
     RequiredCommand.run(
         controlPlane, RequiredCommand.move(restoration.snapshot(), database(controlPlane)));
   }

@@ -16,18 +16,16 @@ import java.util.Optional;
  * service, first on the servers, one by one, then on the agents. The kubelet of a server is
  * upgraded with it. Pods continue to run.
  */
-final class K3sUpgrade implements Upgrade {
-
-  static final Component K3S = new Component("k3s");
+record K3sUpgrade(Flavor flavor) implements Upgrade {
 
   @Override
   public Component installer() {
-    return K3S;
+    return flavor.component();
   }
 
   @Override
   public List<Component> nodePrograms() {
-    return List.of(K3S);
+    return List.of(flavor.component());
   }
 
   @Override
@@ -37,7 +35,7 @@ final class K3sUpgrade implements Upgrade {
 
   @Override
   public List<ComponentSettings> settings(NodeShell node, NodeRole role) {
-    return K3sOptions.on(node).settings();
+    return flavor.options(node).settings();
   }
 
   @Override
@@ -53,13 +51,14 @@ final class K3sUpgrade implements Upgrade {
   /** An agent has no part that is upgraded before its kubelet. */
   @Override
   public void applyToNode(NodeShell node) {
-    K3sService.on(node)
-        .filter(service -> service == K3sService.SERVER)
+    flavor
+        .service(node)
+        .filter(flavor.server()::equals)
         .ifPresent(service -> restartUnlessDone(node, service));
   }
 
-  private static void restartUnlessDone(NodeShell node, K3sService service) {
-    if (!K3sProgram.runsWhatIsInstalled(node, service)) {
+  private void restartUnlessDone(NodeShell node, K3sService service) {
+    if (!K3sProgram.runsWhatIsInstalled(flavor, node, service)) {
       service.restart(node);
     }
   }
@@ -69,14 +68,15 @@ final class K3sUpgrade implements Upgrade {
     service(node).restart(node);
   }
 
-  private static K3sService service(NodeShell node) {
-    return K3sService.on(node)
+  private K3sService service(NodeShell node) {
+    return flavor
+        .service(node)
         .orElseThrow(
             () ->
                 UnexpectedContent.on(
                     node.node(),
                     "the services",
-                    "k3s or k3s-agent enabled",
+                    flavor.server().unit() + " or " + flavor.agent().unit() + " enabled",
                     "neither of them",
                     "start the control plane, or join the node, before this step"));
   }

@@ -22,8 +22,8 @@ final class RotatedSince {
   private RotatedSince() {}
 
   /** A file that was changed or deleted after the server started, if any. */
-  static Optional<String> start(NodeShell server) {
-    K3sFiles paths = K3sFiles.on(server);
+  static Optional<String> start(Flavor flavor, NodeShell server) {
+    K3sFiles paths = flavor.files(server);
     if (RequiredCommand.exists(server, paths.renewListener())) {
       return Optional.of(paths.renewListener());
     }

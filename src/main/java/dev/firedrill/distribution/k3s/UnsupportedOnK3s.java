@@ -65,43 +65,44 @@ final class UnsupportedOnK3s {
 
   /** See rotate-ca in pkg/cli/cert and pkg/server/cert.go of k3s. */
   private static final String OF_AUTHORITIES =
-      "not supported on k3s yet: k3s keeps its CAs in etcd and refuses other CA files";
+      "not supported on %1$s yet: %1$s keeps its CAs in etcd and refuses other CA files";
 
   private UnsupportedOnK3s() {}
 
   /** The unsupported steps and faults, each with the reason. */
-  static Map<String, String> stepsAndFaults() {
+  static Map<String, String> stepsAndFaults(Flavor flavor) {
     Map<String, String> reasons =
         STEPS_AND_FAULTS.stream()
             .collect(
                 Collectors.toMap(
-                    Function.identity(), keyword -> "Firedrill does not support this on k3s yet"));
-    AUTHORITIES.forEach(keyword -> reasons.put(keyword, OF_AUTHORITIES));
-    reasons.put("restore-etcd.name", "k3s names the etcd members itself");
+                    Function.identity(),
+                    keyword -> "Firedrill does not support this on " + flavor + " yet"));
+    AUTHORITIES.forEach(keyword -> reasons.put(keyword, OF_AUTHORITIES.formatted(flavor)));
+    reasons.put("restore-etcd.name", flavor + " names the etcd members itself");
     return Map.copyOf(reasons);
   }
 
   /** The same for a server with SQLite, which has no etcd members. */
   static Map<String, String> withSqlite() {
-    Map<String, String> reasons = new HashMap<>(stepsAndFaults());
+    Map<String, String> reasons = new HashMap<>(stepsAndFaults(Flavor.K3S));
     MEMBERS.forEach(keyword -> reasons.put(keyword, "with the datastore SQLite, there is no etcd"));
     return Map.copyOf(reasons);
   }
 
   /** The exception for an unsupported operation. */
-  static UnsupportedOperationException yet(String doing) {
+  static UnsupportedOperationException yet(Flavor flavor, String doing) {
     return new UnsupportedOperationException(
-        doing + ": Firedrill does not support this on k3s yet");
+        doing + ": Firedrill does not support this on " + flavor + " yet");
   }
 
   /** An implementation of an interface that refuses every call. */
-  static <T> T all(Class<T> verbs, String doing) {
+  static <T> T all(Flavor flavor, Class<T> verbs, String doing) {
     return verbs.cast(
         Proxy.newProxyInstance(
             verbs.getClassLoader(),
             new Class<?>[] {verbs},
             (proxy, method, arguments) -> {
-              throw yet(doing + " (" + method.getName() + ")");
+              throw yet(flavor, doing + " (" + method.getName() + ")");
             }));
   }
 }

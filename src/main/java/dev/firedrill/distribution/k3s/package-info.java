@@ -1,4 +1,4 @@
-/** Clusters created by k3s, with embedded etcd. */
+/** Clusters created by k3s, or by RKE2, which is built from k3s. */
 @NullMarked
 package dev.firedrill.distribution.k3s;
 

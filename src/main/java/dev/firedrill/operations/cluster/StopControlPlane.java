@@ -26,9 +26,7 @@ public record StopControlPlane() implements Operation {
   @Override
   public List<String> changes() {
     return List.of(
-        "API servers, controller managers, schedulers and etcd members stop on all nodes; other"
-            + " pods"
-            + " continue to run");
+        "API servers, controller managers, schedulers and etcd members stop on all nodes; pods on worker nodes continue to run");
   }
 
   @Override

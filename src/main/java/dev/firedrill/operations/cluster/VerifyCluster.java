@@ -176,7 +176,7 @@ public record VerifyCluster(Version to, Version kubelets, Version workers) imple
         names.equals(wanted) && members.stream().noneMatch(EtcdMember::learner),
         "voting members " + wanted,
         "members " + names);
-    checks.etcdAnswers(expected);
+    checks.etcdAnswers(context, expected);
     context.cluster().topology().externalEtcd().forEach(node -> etcdVersion(context, checks, node));
     EtcdHashes hashes = EtcdHashes.of(context.cluster().etcd(), expected);
     checks.check(

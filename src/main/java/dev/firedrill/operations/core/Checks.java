@@ -2,17 +2,21 @@ package dev.firedrill.operations.core;
 
 import dev.firedrill.distribution.UpgradeConflict;
 import dev.firedrill.history.Observation;
+import dev.firedrill.history.Recorder;
 import dev.firedrill.history.StepAdvice;
 import dev.firedrill.model.NodeName;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Records comparisons of expected and observed values, and collects the failed ones. */
 public final class Checks {
 
-  private final OperationContext context;
+  private final Recorder recorder;
+  private final Supplier<Instant> clock;
 
   /** The objects with the same failed comparison. */
   private final Map<Comparison, List<String>> failed = new LinkedHashMap<>();
@@ -23,16 +27,20 @@ public final class Checks {
   private record Comparison(String check, String expected, String observed) {}
 
   public Checks(OperationContext context) {
-    this.context = context;
+    this(context.recorder(), context::now);
+  }
+
+  /** For an operation on a cluster without machines. */
+  public Checks(Recorder recorder, Supplier<Instant> clock) {
+    this.recorder = recorder;
+    this.clock = clock;
   }
 
   /** Records one comparison. */
   public void check(String check, String object, boolean passed, String expected, String observed) {
     total++;
-    context
-        .recorder()
-        .record(
-            new Observation.CheckMade(context.now(), check, object, passed, expected, observed));
+    recorder.record(
+        new Observation.CheckMade(clock.get(), check, object, passed, expected, observed));
     if (!passed) {
       failed
           .computeIfAbsent(new Comparison(check, expected, observed), any -> new ArrayList<>())
@@ -55,7 +63,7 @@ public final class Checks {
   }
 
   /** Records the health of each member, and the alarms. */
-  public void etcdAnswers(List<NodeName> nodes) {
+  public void etcdAnswers(OperationContext context, List<NodeName> nodes) {
     for (NodeName node : nodes) {
       boolean healthy = context.cluster().etcd().healthy(node);
       check(

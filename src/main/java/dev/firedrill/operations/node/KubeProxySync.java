@@ -69,7 +69,7 @@ final class KubeProxySync {
       return false;
     }
     String name = Component.KUBE_PROXY.value();
-    return context.distribution().inventory().inside().containsKey(Component.KUBE_PROXY)
+    return context.distribution().inventory().startsKubeProxy()
         || client(context).apps().daemonSets().inNamespace(NAMESPACE).withName(name).get() != null;
   }
 

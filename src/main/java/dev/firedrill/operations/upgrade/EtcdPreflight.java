@@ -33,6 +33,6 @@ final class EtcdPreflight {
         members + " members",
         "they tolerate the loss of %d, like %d members; add one, or remove one"
             .formatted((members - 1) / 2, members - 1));
-    checks.etcdAnswers(nodes);
+    checks.etcdAnswers(context, nodes);
   }
 }

@@ -1,5 +1,6 @@
 package dev.firedrill.report.page;
 
+import dev.firedrill.history.ManagedClusterSeen;
 import dev.firedrill.model.Datastore;
 import dev.firedrill.model.Topology;
 import dev.firedrill.model.Version;
@@ -67,7 +68,16 @@ public final class VerdictSection {
     boolean simulated = description.simulated();
     page.open("dl", "class", "facts");
     fact(page, "Scenario", description.scenario());
-    fact(page, "Cluster", cluster(description.topology()));
+    fact(
+        page,
+        "Cluster",
+        run.history()
+            .first(ManagedClusterSeen.class)
+            .map(
+                seen ->
+                    "%s: managed control plane, %d nodes"
+                        .formatted(description.topology().name(), seen.nodes()))
+            .orElseGet(() -> cluster(description.topology())));
     fact(page, "Kubernetes", versions(description));
     fact(page, "Backend", "%s, seed %s".formatted(description.backend(), description.seed()));
     fact(page, "Started", started(description.startedAt(), simulated));

@@ -1,11 +1,14 @@
 package dev.firedrill.report.page;
 
+import dev.firedrill.history.ManagedClusterSeen;
 import dev.firedrill.model.Component;
 import dev.firedrill.model.NodeName;
 import dev.firedrill.report.chart.Markup;
 import dev.firedrill.report.timeline.ObservedRun;
 import dev.firedrill.report.timeline.VersionChange;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The observed version of each component on each node, and the time of each change. */
 final class VersionsSection {
@@ -20,6 +23,11 @@ final class VersionsSection {
 
   void write(Markup page) {
     page.open("section", "id", "versions").leaf("h2", "Versions");
+    List<ManagedClusterSeen> states = run.history().of(ManagedClusterSeen.class).toList();
+    if (!states.isEmpty()) {
+      managed(page, List.of(states.get(0), states.get(states.size() - 1)));
+      return;
+    }
     if (changes.isEmpty()) {
       page.leaf("p", "No versions were observed.", "class", "quiet").close().line();
       return;
@@ -54,5 +62,22 @@ final class VersionsSection {
               }
             });
     page.close();
+  }
+
+  private static void managed(Markup page, List<ManagedClusterSeen> states) {
+    page.open("div", "class", "scroll").open("table", "class", "versions").open("thead").open("tr");
+    page.leaf("th", "part").leaf("th", "before").leaf("th", "after").close().close().open("tbody");
+    Map<String, ManagedClusterSeen.Part> parts = new LinkedHashMap<>();
+    states.forEach(state -> state.parts().forEach(part -> parts.put(part.toString(), part)));
+    parts.forEach(
+        (name, part) -> {
+          page.open("tr").leaf("th", name);
+          states.forEach(
+              state ->
+                  page.leaf(
+                      "td", state.find(part).map(seen -> seen.version().toString()).orElse("")));
+          page.close().line();
+        });
+    page.close().close().close().close().line();
   }
 }

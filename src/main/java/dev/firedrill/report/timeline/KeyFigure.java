@@ -1,6 +1,7 @@
 package dev.firedrill.report.timeline;
 
 import dev.firedrill.history.FaultObservation.FaultInjected;
+import dev.firedrill.history.ManagedClusterSeen;
 import dev.firedrill.model.Expectations;
 import dev.firedrill.model.RecoveryObjective;
 import java.time.Duration;
@@ -20,6 +21,10 @@ public record KeyFigure(String name, String measured, String limit) {
 
   public static List<KeyFigure> of(ObservedRun run) {
     RunFigures figures = RunFigures.of(run.description(), run.history());
+    if (run.history().first(ManagedClusterSeen.class).isPresent()) {
+      // Such a run has no load.
+      return List.of(took(run, figures));
+    }
     Expectations expected = run.description().expectations();
     return List.of(
         took(run, figures),

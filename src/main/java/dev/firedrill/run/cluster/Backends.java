@@ -17,8 +17,10 @@ public record Backends(List<Backend> all) {
         List.of(
             new SimulatedBackend(),
             SimulatedBackend.ofK3s(),
+            SimulatedBackend.ofRke2(),
             new ContainerBackend(new KubeadmDistribution()),
             new ContainerBackend(new K3sDistribution()),
+            new ContainerBackend(K3sDistribution.rke2()),
             ContainerBackend.kind()));
   }
 

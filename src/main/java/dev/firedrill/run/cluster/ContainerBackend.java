@@ -113,10 +113,13 @@ final class ContainerBackend implements Backend {
   /** The releases with a node image. */
   @Override
   public List<Version> ready() {
-    boolean k3s = Releases.isK3s(releases().get(0));
+
     try {
       return ContainerClusters.built(Engine.connect()).stream()
-          .filter(version -> Releases.isK3s(version) == k3s && creation.supports(version))
+          .filter(
+              version ->
+                  Releases.distribution(version).equals(distribution.name())
+                      && creation.supports(version))
           .sorted()
           .toList();
     } catch (EngineUnavailable reportedAsAnObstacle) {

@@ -145,7 +145,7 @@ public record InventoryCluster(SshCluster cluster, Distribution distribution)
    */
   public void requireOwnRelease(Version version) {
     Version example = KnownDistributions.releases(distribution).get(0);
-    if (Releases.isK3s(version) != Releases.isK3s(example)) {
+    if (!Releases.distribution(version).equals(distribution.name())) {
       throw new CommandRefused(
           List.of(
               "%s is not a release of %s; expected the form %s"

@@ -38,9 +38,7 @@ final class KnownDistributions {
 
   /** Returns the known releases of the distribution, oldest first. */
   static List<Version> releases(Distribution distribution) {
-    return distribution.name().equals(new K3sDistribution().name())
-        ? Releases.known().k3s()
-        : Releases.known().kubeadm();
+    return Releases.known().of(distribution.name());
   }
 
   /** Returns the paths of the administrator credentials on a control plane node. */

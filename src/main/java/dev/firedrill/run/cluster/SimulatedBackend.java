@@ -44,6 +44,11 @@ public final class SimulatedBackend implements Backend {
     return new SimulatedBackend(NAME + "-k3s", new K3sDistribution(), MachineSetup.K3S, false);
   }
 
+  /** Returns the backend with RKE2 clusters. */
+  public static SimulatedBackend ofRke2() {
+    return new SimulatedBackend(NAME + "-rke2", K3sDistribution.rke2(), MachineSetup.RKE2, false);
+  }
+
   private SimulatedBackend(
       String name, Distribution distribution, MachineSetup setup, boolean perturbed) {
     this.name = name;
@@ -112,7 +117,7 @@ public final class SimulatedBackend implements Backend {
 
   @Override
   public List<String> problems(Topology topology, Set<Version> versions) {
-    if (topology.hasIpv6() && setup == MachineSetup.K3S) {
+    if (topology.hasIpv6() && setup != MachineSetup.KUBEADM) {
       return List.of(
           "cluster %s has IPv6 addresses, which only kubeadm supports here; use the backend simulated"
               .formatted(topology.name()));

@@ -1,6 +1,7 @@
 package dev.firedrill.verdict.check;
 
 import dev.firedrill.history.History;
+import dev.firedrill.history.ManagedClusterSeen;
 import dev.firedrill.model.Expectations;
 import dev.firedrill.model.LoadRates;
 import dev.firedrill.verdict.Checker;
@@ -35,10 +36,10 @@ public final class Judge {
    * @param load the load that the scenario requires
    */
   public Verdict judge(History history, Expectations expectations, LoadRates load) {
+    List<Checker> chosen =
+        history.first(ManagedClusterSeen.class).isPresent() ? managed() : checkers.apply(load);
     return Verdict.of(
-        checkers.apply(load).stream()
-            .map(checker -> finding(checker, history, expectations))
-            .toList());
+        chosen.stream().map(checker -> finding(checker, history, expectations)).toList());
   }
 
   private static Finding finding(Checker checker, History history, Expectations expectations) {
@@ -75,5 +76,15 @@ public final class Judge {
         new StateKept(),
         new SettingsKept(),
         new EndState());
+  }
+
+  /** The provider of a managed cluster owns etcd, the backups and the drains. */
+  private static List<Checker> managed() {
+    return List.of(
+        new HarnessWorked(),
+        new RunCompleted(),
+        new StepsSucceeded(),
+        new ManagedVersionSkew(),
+        new ManagedEndState());
   }
 }

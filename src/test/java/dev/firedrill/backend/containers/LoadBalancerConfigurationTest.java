@@ -60,4 +60,11 @@ class LoadBalancerConfigurationTest {
         .isNotEmpty()
         .noneMatch(line -> line.contains("shutdown-sessions"));
   }
+
+  @Test
+  void machines_join_rke2_through_its_own_port() {
+    assertThat(LoadBalancerConfiguration.of(TOPOLOGY))
+        .contains("bind *:9345", "172.30.2.11:9345")
+        .doesNotContain("172.30.2.21:9345");
+  }
 }

@@ -21,7 +21,7 @@ class K3sBackupTest {
     shell.answering(
         "etcdutl snapshot status",
         "{\"hash\":255,\"revision\":575,\"totalKey\":584,\"totalSize\":970784}");
-    Snapshot snapshot = new K3sBackup().saveSnapshot(shell);
+    Snapshot snapshot = new K3sBackup(Flavor.K3S).saveSnapshot(shell);
     String file = "/var/lib/rancher/k3s/server/db/firedrill/" + SAVED;
     assertThat(snapshot).isEqualTo(new Snapshot(file, "ff", 575, 584, 970784));
     assertThat(shell.lines())
@@ -35,23 +35,24 @@ class K3sBackupTest {
   @Test
   void an_unreadable_snapshot_is_refused() {
     shell.answering("etcdutl snapshot status", "Error: invalid database");
-    assertThatThrownBy(() -> new K3sBackup().saveSnapshot(shell))
+    assertThatThrownBy(() -> new K3sBackup(Flavor.K3S).saveSnapshot(shell))
         .isInstanceOf(UnexpectedContent.class);
   }
 
   @Test
   void temporary_errors_of_k3s_permit_a_retry_and_others_do_not() {
     shell.refusing("/usr/local/bin/k3s etcd-snapshot save");
-    assertThatThrownBy(() -> new K3sBackup().saveSnapshot(shell)).isInstanceOf(CommandFailed.class);
+    assertThatThrownBy(() -> new K3sBackup(Flavor.K3S).saveSnapshot(shell))
+        .isInstanceOf(CommandFailed.class);
     shell.refusingWith("level=fatal msg=\"Internal error occurred: etcd-snapshot error ID 12949\"");
-    assertThatThrownBy(() -> new K3sBackup().saveSnapshot(shell))
+    assertThatThrownBy(() -> new K3sBackup(Flavor.K3S).saveSnapshot(shell))
         .isInstanceOf(EtcdUnavailable.class)
         .hasMessageContaining("12949");
   }
 
   @Test
   void the_backup_contains_the_server_token() {
-    assertThat(new K3sBackup().identity(shell))
+    assertThat(new K3sBackup(Flavor.K3S).identity(shell))
         .contains(
             "/var/lib/rancher/k3s/server/token", "/var/lib/rancher/k3s/server/tls/service.key")
         .doesNotHaveDuplicates();

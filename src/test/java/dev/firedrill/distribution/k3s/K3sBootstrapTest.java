@@ -34,7 +34,7 @@ class K3sBootstrapTest {
   private static final String CONFIG = "/etc/rancher/k3s/config.yaml";
   private static final String JOIN_TOKEN = "/etc/rancher/k3s/firedrill-join-token";
 
-  private final K3sBootstrap bootstrap = new K3sBootstrap();
+  private final K3sBootstrap bootstrap = new K3sBootstrap(Flavor.K3S);
   private final ScriptedShell shell =
       new ScriptedShell()
           .answering("/usr/local/bin/k3s --version", "k3s version v1.29.4+k3s1 (HEAD)\n");

@@ -22,7 +22,7 @@ class K3sCertificatesTest {
   private static final Duration YEAR = Duration.ofDays(365);
 
   private final Authority authority = new Authority("k3s-server-ca");
-  private final K3sCertificates certificates = new K3sCertificates();
+  private final K3sCertificates certificates = new K3sCertificates(Flavor.K3S);
   private final String ours = authority.issue("cp-1", "", YEAR).certificate();
   private final ScriptedShell server = server();
 
@@ -66,21 +66,21 @@ class K3sCertificatesTest {
 
   @Test
   void starting_a_server_does_not_wait() {
-    new K3sControlPlane().resume(server);
+    new K3sControlPlane(Flavor.K3S).resume(server);
     assertThat(server.lines()).containsExactly("systemctl start --no-block k3s");
   }
 
   @Test
   void a_server_restarted_after_the_rotation_is_up_to_date() {
     serving(ours);
-    assertThat(new K3sControlPlane().olderThanTheirCertificates(server)).isEmpty();
+    assertThat(new K3sControlPlane(Flavor.K3S).olderThanTheirCertificates(server)).isEmpty();
   }
 
   @Test
   void a_server_without_a_restart_after_the_rotation_is_outdated() {
     serving(ours);
     server.having(TLS + "dynamic-cert-regenerate", new byte[0]);
-    assertThat(new K3sControlPlane().olderThanTheirCertificates(server))
+    assertThat(new K3sControlPlane(Flavor.K3S).olderThanTheirCertificates(server))
         .containsEntry("k3s-server", TLS + "dynamic-cert-regenerate");
   }
 
@@ -88,14 +88,14 @@ class K3sCertificatesTest {
   void a_server_with_a_missing_certificate_is_outdated() {
     serving(ours);
     server.run(RequiredCommand.remove(TLS + "client-scheduler.crt"));
-    assertThat(new K3sControlPlane().olderThanTheirCertificates(server).get("k3s-server"))
+    assertThat(new K3sControlPlane(Flavor.K3S).olderThanTheirCertificates(server).get("k3s-server"))
         .isEqualTo(TLS + "client-scheduler.crt was deleted");
   }
 
   @Test
   void a_server_whose_kubelet_serves_an_old_certificate_is_outdated() {
     serving(authority.issue("cp-1", "", YEAR.plusDays(1)).certificate());
-    assertThat(new K3sControlPlane().olderThanTheirCertificates(server))
+    assertThat(new K3sControlPlane(Flavor.K3S).olderThanTheirCertificates(server))
         .containsEntry("k3s-server", KUBELET);
   }
 
@@ -106,7 +106,7 @@ class K3sCertificatesTest {
   private ScriptedShell server() {
     ScriptedShell shell = new ScriptedShell().having("/var/lib/rancher/k3s/agent", new byte[0]);
     for (CertificatePlace place :
-        K3sPlaces.of(new K3sFiles("k3s", K3sFiles.DATA), NodeRole.CONTROL_PLANE)) {
+        K3sPlaces.of(new K3sFiles(Flavor.K3S, "k3s", Flavor.K3S.data()), NodeRole.CONTROL_PLANE)) {
       shell.having(place.file(), content(place).getBytes(StandardCharsets.UTF_8));
     }
     return shell;

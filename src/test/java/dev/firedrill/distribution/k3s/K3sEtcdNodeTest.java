@@ -25,7 +25,7 @@ class K3sEtcdNodeTest {
   private static final List<String> MEMBERS =
       List.of("cp-1-1a=https://172.30.2.11:2380", "cp-2-2b=https://172.30.2.12:2380");
 
-  private final K3sEtcdNode etcd = new K3sEtcdNode();
+  private final K3sEtcdNode etcd = new K3sEtcdNode(Flavor.K3S);
   private final ScriptedShell shell =
       new ScriptedShell()
           .having(CONFIG, JOINING.getBytes(StandardCharsets.UTF_8))
@@ -84,7 +84,8 @@ class K3sEtcdNodeTest {
     shell.answering("systemctl show --property ActiveState --value k3s", "inactive\n");
     shell.answering(
         "systemctl show --property ActiveState --value firedrill-k3s-reset", "active\n");
-    assertThat(new K3sControlPlane().left(shell)).containsExactly("an unfinished cluster reset");
+    assertThat(new K3sControlPlane(Flavor.K3S).left(shell))
+        .containsExactly("an unfinished cluster reset");
     etcd.restore(shell, restoration("cp-1-1a", "https://172.30.2.11:2380"));
     assertThat(shell.lines()).containsSubsequence("systemctl stop firedrill-k3s-reset", RESET);
   }
@@ -94,8 +95,8 @@ class K3sEtcdNodeTest {
     shell.answering("systemctl show --property ActiveState --value firedrill", "inactive\n");
     shell.answering("systemctl show --property ActiveState --value k3s", "activating\n");
     shell.answering("systemctl show --property MainPID --value k3s", "0\n");
-    assertThat(new K3sControlPlane().hasEtcdLeft(shell)).isTrue();
-    assertThat(new K3sControlPlane().running(shell)).isEmpty();
+    assertThat(new K3sControlPlane(Flavor.K3S).hasEtcdLeft(shell)).isTrue();
+    assertThat(new K3sControlPlane(Flavor.K3S).running(shell)).isEmpty();
   }
 
   @Test

@@ -45,12 +45,12 @@ class K3sOptionsTest {
 
   @Test
   void the_command_line_overrides_the_configuration() {
-    file(K3sFiles.CONFIG, "data-dir: /other\n");
-    new K3sCertificates().renewAll(shell);
+    file(Flavor.K3S.config(), "data-dir: /other\n");
+    new K3sCertificates(Flavor.K3S).renewAll(shell);
     assertThat(shell.lines()).contains("/opt/bin/k3s certificate rotate --data-dir /data/k3s");
-    assertThat(new K3sBackup().identity(shell))
+    assertThat(new K3sBackup(Flavor.K3S).identity(shell))
         .allMatch(path -> path.startsWith("/data/k3s/server/"));
-    assertThat(K3sOptions.on(shell).settings())
+    assertThat(Flavor.K3S.options(shell).settings())
         .containsExactly(
             new ComponentSettings(
                 "kubelet", "the service k3s on node cp-1", Map.of("max-pods", "200", "v", "2")));
@@ -64,8 +64,8 @@ class K3sOptionsTest {
     file("/c.yaml", "data-dir: /a\ntls-san: [a]\nserver: https://a\n");
     file("/c.yaml.d/1.yaml", "data-dir: /b\ntls-san+: b\n");
     shell.answering("ls /c.yaml.d", "1.yaml\n");
-    assertThat(K3sFiles.on(shell)).isEqualTo(new K3sFiles("/opt/k3s", "/b"));
-    assertThat(K3sOptions.on(shell).alone())
+    assertThat(Flavor.K3S.files(shell)).isEqualTo(new K3sFiles(Flavor.K3S, "/opt/k3s", "/b"));
+    assertThat(Flavor.K3S.options(shell).alone())
         .isEqualTo("data-dir: \"/b\"\ntls-san: [\"a\",\"b\"]\n");
   }
 
@@ -74,9 +74,10 @@ class K3sOptionsTest {
     String key = "/data/k3s/server/cred/encryption-config.json";
     file(key, "{}");
     file(UNIT + ".env", "K3S_TOKEN='secret'\n");
-    Map<String, byte[]> files = new K3sBackup().configuration(shell, NodeRole.CONTROL_PLANE);
+    Map<String, byte[]> files =
+        new K3sBackup(Flavor.K3S).configuration(shell, NodeRole.CONTROL_PLANE);
     assertThat(files).containsOnlyKeys(UNIT, UNIT + ".env", key);
-    assertThat(new K3sBackup().missingFrom(files, NodeRole.CONTROL_PLANE)).isEmpty();
+    assertThat(new K3sBackup(Flavor.K3S).missingFrom(files, NodeRole.CONTROL_PLANE)).isEmpty();
   }
 
   @Test
@@ -91,7 +92,7 @@ class K3sOptionsTest {
 
   @Test
   void a_missing_data_folder_is_not_an_empty_list_of_certificates() {
-    assertThatThrownBy(() -> new K3sCertificates().inUse(shell, NodeRole.WORKER))
+    assertThatThrownBy(() -> new K3sCertificates(Flavor.K3S).inUse(shell, NodeRole.WORKER))
         .hasMessageContaining("/data/k3s/agent");
   }
 }

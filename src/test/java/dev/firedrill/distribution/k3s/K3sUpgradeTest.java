@@ -25,21 +25,21 @@ class K3sUpgradeTest {
   @Test
   void a_server_restarts_if_another_release_is_installed() {
     shell.answering("/usr/local/bin/k3s --version", NEW);
-    new K3sUpgrade().applyToNode(shell);
+    new K3sUpgrade(Flavor.K3S).applyToNode(shell);
     assertThat(shell.lines()).contains("systemctl restart k3s");
   }
 
   @Test
   void a_server_with_the_installed_release_does_not_restart() {
     shell.answering("/usr/local/bin/k3s --version", OLD);
-    new K3sUpgrade().applyToNode(shell);
+    new K3sUpgrade(Flavor.K3S).applyToNode(shell);
     assertThat(shell.lines()).noneMatch(line -> line.startsWith("systemctl restart"));
   }
 
   @Test
   void restart_agent_always_restarts() {
     shell.answering("/usr/local/bin/k3s --version", OLD);
-    new K3sUpgrade().restartAgent(shell);
+    new K3sUpgrade(Flavor.K3S).restartAgent(shell);
     assertThat(shell.lines()).contains("systemctl restart k3s");
   }
 
@@ -53,9 +53,9 @@ class K3sUpgradeTest {
           - profiling=false
         kube-scheduler-arg: v=2
         """;
-    shell.having(K3sFiles.CONFIG, configuration.getBytes(StandardCharsets.UTF_8));
+    shell.having(Flavor.K3S.config(), configuration.getBytes(StandardCharsets.UTF_8));
     String place = "/etc/rancher/k3s/config.yaml on node cp-1";
-    assertThat(new K3sUpgrade().settings(shell, NodeRole.CONTROL_PLANE))
+    assertThat(new K3sUpgrade(Flavor.K3S).settings(shell, NodeRole.CONTROL_PLANE))
         .containsExactly(
             new ComponentSettings(
                 "kube-apiserver",
@@ -67,7 +67,7 @@ class K3sUpgradeTest {
   @Test
   void a_machine_without_k3s_is_reported() {
     shell.refusing("systemctl is-enabled");
-    assertThatThrownBy(() -> new K3sUpgrade().restartAgent(shell))
+    assertThatThrownBy(() -> new K3sUpgrade(Flavor.K3S).restartAgent(shell))
         .isInstanceOf(UnexpectedContent.class)
         .hasMessageContainingAll("node cp-1", "k3s or k3s-agent enabled");
   }
@@ -78,7 +78,7 @@ class K3sUpgradeTest {
         .answering("/usr/local/bin/k3s --version", NEW)
         .answering("kubectl version", "clientVersion:\n  gitVersion: v1.30.3+k3s1\n")
         .answering("etcdctl", "[{\"Status\":{\"version\":\"3.5.9\"}}]");
-    assertThat(new K3sInventory(true).runningVersions(shell, NodeRole.CONTROL_PLANE))
+    assertThat(new K3sInventory(Flavor.K3S, true).runningVersions(shell, NodeRole.CONTROL_PLANE))
         .containsEntry(Component.KUBE_APISERVER, "v1.29.4+k3s1")
         .containsEntry(Component.KUBELET, "v1.29.4+k3s1")
         .containsEntry(Component.ETCD, "3.5.9")
@@ -91,7 +91,7 @@ class K3sUpgradeTest {
         new ScriptedShell()
             .answering("systemctl show --property MainPID --value k3s", "0\n")
             .refusing("etcdctl");
-    assertThat(new K3sInventory(true).runningVersions(stopped, NodeRole.CONTROL_PLANE))
+    assertThat(new K3sInventory(Flavor.K3S, true).runningVersions(stopped, NodeRole.CONTROL_PLANE))
         .containsEntry(Component.KUBE_APISERVER, "")
         .containsEntry(Component.ETCD, "");
   }

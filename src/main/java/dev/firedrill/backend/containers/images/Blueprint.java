@@ -81,6 +81,9 @@ final class Blueprint {
   }
 
   private NodeImage node(Version version) {
+    if (Releases.isRke2(version)) {
+      return rke2Node(version);
+    }
     return Releases.isK3s(version) ? k3sNode(version) : kubeadmNode(version);
   }
 
@@ -108,6 +111,23 @@ final class Blueprint {
             single(MIRRORED + "pause:" + images.pause(), "pause", images.pause()),
             workload),
         sources.path("k3s-store/store-images"));
+  }
+
+  /** The release brings the images of all its pods. */
+  private NodeImage rke2Node(Version release) {
+    Program files = sources.rke2().program(release, sources.path("rke2-release"));
+    BuiltImage rke2Machine =
+        BuiltImage.of(
+            "firedrill/rke2-machine:" + NodeImage.tagOf(release),
+            sources.path("rke2"),
+            Map.of("MACHINE", machine.tag()),
+            List.of(machine),
+            List.of(
+                new Part(files, Rke2Programs.PROGRAM, Rke2Programs.PROGRAM),
+                new Part(files, Rke2Programs.IMAGES, Rke2Programs.IMAGES),
+                new Part(program("etcd", sources.component("etcd")), "etcd", "etcd")));
+    return NodeImage.of(
+        release, rke2Machine, List.of(workload), sources.path("k3s-store/store-images"));
   }
 
   private NodeImage kubeadmNode(Version release) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The folder {@code clusters/images}: the pinned releases and the inputs of the images. */
 public final class ImageSources {
@@ -17,6 +18,7 @@ public final class ImageSources {
   private static final List<String> RELEASED = List.of("kubernetes", "k3s");
 
   private final Path root;
+  private final Rke2Programs rke2;
 
   /**
    * Does not read the folder yet.
@@ -24,6 +26,12 @@ public final class ImageSources {
    * @param root the folder {@code clusters/images}
    */
   public ImageSources(Path root) {
+    this(root, null);
+  }
+
+  /** With the folder of downloaded RKE2 releases, or null. */
+  public ImageSources(Path root, @Nullable Path programs) {
+    this.rke2 = new Rke2Programs(programs);
     this.root = root.toAbsolutePath().normalize();
   }
 
@@ -97,5 +105,9 @@ public final class ImageSources {
           file + ": expected a line " + key + "=VERSION, found none");
     }
     return value.strip();
+  }
+
+  Rke2Programs rke2() {
+    return rke2;
   }
 }

@@ -104,6 +104,10 @@ final class Prerequisites {
       problems.add(String.valueOf(malformed.getMessage()));
       return;
     }
+    if (Releases.isRke2(version)) {
+      sources.rke2().problem(version).ifPresent(problems::add);
+      return;
+    }
     if (!sources.isPinned(version)) {
       problems.add(
           "release "

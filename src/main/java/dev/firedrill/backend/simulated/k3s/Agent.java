@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Agent implements Role, Forwarder {
 
-  private static final int BALANCER = 6444;
   private static final int PASSWORD_BYTES = 16;
   private static final Duration LOOK = Duration.ofMillis(500);
   private static final Duration BETWEEN_TRIES = Duration.ofSeconds(2);
@@ -33,6 +32,7 @@ final class Agent implements Role, Forwarder {
 
   private final K3sInstallations installations;
   private final Machine machine;
+  private final Layout layout;
   private final Files files;
   private final Node node;
   private final Configuration configuration;
@@ -44,9 +44,10 @@ final class Agent implements Role, Forwarder {
   Agent(K3sInstallations installations, Machine machine, Node node) {
     this.installations = installations;
     this.machine = machine;
+    this.layout = Layout.of(machine);
     this.files = machine.files();
     this.node = node;
-    this.configuration = Configuration.read(files, Paths.CONFIG);
+    this.configuration = Configuration.read(files, layout.config());
   }
 
   @Override
@@ -73,7 +74,8 @@ final class Agent implements Role, Forwarder {
   @Override
   public Optional<Address> next() {
     List<Address> servers = new ArrayList<>(installations.apiServers());
-    if (current != null && servers.remove(current)) {
+    // An API server of RKE2 also answers while its service is stopped.
+    if (current != null && (servers.remove(current) || layout == Layout.RKE2)) {
       servers.add(0, current);
     }
     for (Address server : servers) {
@@ -104,7 +106,7 @@ final class Agent implements Role, Forwarder {
       installations
           .at(machine.address(), configuration.server())
           .filter(this::admits)
-          .filter(Agent::hasItsCertificates)
+          .filter(this::hasItsCertificates)
           .ifPresent(server -> begin(server, now));
     } catch (KubernetesClientException away) {
       // The next attempt follows.
@@ -118,31 +120,32 @@ final class Agent implements Role, Forwarder {
   }
 
   /** True if the server has kube-proxy's certificate, which it returns as it is. */
-  private static boolean hasItsCertificates(Server server) {
-    return server.files().exists(Paths.TLS + "client-kube-proxy.crt");
+  private boolean hasItsCertificates(Server server) {
+    return server.files().exists(layout.tls() + "client-kube-proxy.crt");
   }
 
   private void begin(Server server, Instant now) {
     installations.network().listen(balancer(), this);
     new Credentials(machine, installations.keys(), now)
-        .makeNodes(server.files(), "https://127.0.0.1:" + BALANCER, server.configuration().dns());
+        .makeNodes(
+            server.files(), "https://127.0.0.1:" + balancer().port(), server.configuration().dns());
     node.start();
     up = true;
   }
 
   private Address balancer() {
-    return new Address(machine.address(), BALANCER);
+    return new Address(machine.address(), layout == Layout.RKE2 ? 6443 : 6444);
   }
 
   /** The node password on the machine's disk; creates it if it is missing. */
   private String password() {
     return files
-        .text(Paths.NODE_PASSWORD)
+        .text(Layout.NODE_PASSWORD)
         .orElseGet(
             () -> {
               byte[] random = installations.simulation().random().bytes(PASSWORD_BYTES);
               String made = HexFormat.of().formatHex(random);
-              files.write(Paths.NODE_PASSWORD, made.getBytes(StandardCharsets.US_ASCII));
+              files.write(Layout.NODE_PASSWORD, made.getBytes(StandardCharsets.US_ASCII));
               return made;
             });
   }

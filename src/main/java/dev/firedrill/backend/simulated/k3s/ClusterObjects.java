@@ -74,7 +74,7 @@ final class ClusterObjects implements AutoCloseable {
    * @throws KubernetesClientException if the API gives no answer
    */
   boolean isSameNode(String node, String password) {
-    String name = node + ".node-password.k3s";
+    String name = node + ".node-password." + Layout.of(machine);
     String hash = Sha256.hex(password.getBytes(StandardCharsets.UTF_8));
     Optional<Secret> known = api.get(Secret.class, "kube-system", name);
     boolean isNode = api.get(Node.class, "", node).isPresent();

@@ -44,7 +44,7 @@ public final class ClusterReset implements Tool {
   @Override
   public Output run(Invocation invocation) {
     List<String> argv = invocation.argv();
-    int program = argv.indexOf(Paths.PROGRAM);
+    int program = argv.indexOf(Layout.of(invocation.machine()).program());
     if (program < 0 || !argv.contains("--cluster-reset")) {
       return K3s.notSimulated(invocation);
     }
@@ -64,42 +64,47 @@ public final class ClusterReset implements Tool {
   private void reset(Invocation invocation, List<String> argv) {
     Machine machine = invocation.machine();
     Files files = machine.files();
+    Layout layout = Layout.of(machine);
     if (K3s.server(machine).isPresent()) {
       throw new StartFailed("listen tcp 127.0.0.1:2379: bind: address already in use");
     }
     Configuration configuration =
-        Configuration.read(files, K3s.option(argv, "--config", Paths.CONFIG));
+        Configuration.read(files, K3s.option(argv, "--config", layout.config()));
     if (!configuration.server().isEmpty()) {
       throw new StartFailed(
           "cannot perform cluster-reset while server URL is set - remove server from configuration"
               + " before resetting");
     }
-    Token token = token(files, argv, configuration);
+    Token token = token(layout, files, argv, configuration);
     String snapshot = K3s.option(argv, "--cluster-reset-restore-path", "");
     byte[] content =
         files
             .read(snapshot)
             .orElseThrow(() -> new StartFailed("etcd: snapshot path does not exist: " + snapshot));
     SnapshotFile.verify(content);
-    if (files.exists(Paths.ETCD)) {
-      files.move(Paths.ETCD, Paths.ETCD + "-old-" + simulation.now().getEpochSecond());
+    if (layout == Layout.RKE2) {
+      new StaticPods(machine).removeAll();
     }
-    String name = Member.newName(files, machine.name().value(), simulation);
-    List<String> command = new ArrayList<>(Member.command(name, machine.address()));
+    if (files.exists(layout.etcd())) {
+      files.move(layout.etcd(), layout.etcd() + "-old-" + simulation.now().getEpochSecond());
+    }
+    String name = Member.newName(machine, simulation);
+    List<String> command = new ArrayList<>(Member.command(name, machine));
     command.add("--initial-cluster=" + name + "=" + HostPort.https(machine.address(), 2380));
-    files.write(Paths.ETCD_DATA + "/snap/db", SnapshotFile.restored(content, command, 0));
+    files.write(layout.etcdData() + "/snap/db", SnapshotFile.restored(content, command, 0));
     Credentials credentials = new Credentials(machine, new Keys(simulation), simulation.now());
     credentials.makeAuthorities();
     credentials.makeServers(configuration);
     credentials.take(kept(invocation, command, token));
-    files.write(Paths.TOKEN, token.of(credentials.apiAuthority()).text());
-    files.write(Paths.AGENT_TOKEN, token.of(credentials.apiAuthority()).text());
-    files.write(Paths.RESET_FLAG, new byte[0]);
+    files.write(layout.token(), token.of(credentials.apiAuthority()).text());
+    files.write(layout.agentToken(), token.of(credentials.apiAuthority()).text());
+    files.write(layout.resetFlag(), new byte[0]);
   }
 
-  private static Token token(Files files, List<String> argv, Configuration configuration) {
+  private static Token token(
+      Layout layout, Files files, List<String> argv, Configuration configuration) {
     String file = K3s.option(argv, "--token-file", configuration.tokenFile());
-    String from = file.isEmpty() ? Paths.TOKEN : file;
+    String from = file.isEmpty() ? layout.token() : file;
     return files
         .text(from)
         .map(Token::parse)

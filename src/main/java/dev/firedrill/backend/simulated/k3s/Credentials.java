@@ -32,18 +32,20 @@ final class Credentials {
   private static final List<String> AUTHORITIES =
       List.of("client-ca", "server-ca", "request-header-ca", "etcd/server-ca", "etcd/peer-ca");
 
-  private static final String KEY_OF_ACCOUNTS = "service.key";
+  static final String KEY_OF_ACCOUNTS = "service.key";
   private static final Duration RENEWED_BEFORE = Duration.ofDays(90);
   private static final String LOCAL_API = "https://127.0.0.1:6443";
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Machine machine;
+  private final Layout layout;
   private final Files files;
   private final Keys keys;
   private final Instant now;
 
   Credentials(Machine machine, Keys keys, Instant now) {
     this.machine = machine;
+    this.layout = Layout.of(machine);
     this.files = machine.files();
     this.keys = keys;
     this.now = now;
@@ -52,17 +54,17 @@ final class Credentials {
   /** Creates the missing CAs. */
   void makeAuthorities() {
     for (String name : AUTHORITIES) {
-      if (!files.exists(Paths.TLS + name + ".crt")) {
-        String called = "k3s-" + name.replace('/', '-') + "@" + now.getEpochSecond();
+      if (!files.exists(layout.tls() + name + ".crt")) {
+        String called = layout + "-" + name.replace('/', '-') + "@" + now.getEpochSecond();
         write(
-            Paths.TLS + name,
+            layout.tls() + name,
             Authority.create(keys, called, now, Authority.AUTHORITY_VALIDITY).asIssued());
       }
     }
-    if (!files.exists(Paths.TLS + KEY_OF_ACCOUNTS)) {
+    if (!files.exists(layout.tls() + KEY_OF_ACCOUNTS)) {
       IssuedCertificate pair =
           Authority.create(keys, "service", now, Authority.AUTHORITY_VALIDITY).asIssued();
-      files.write(Paths.TLS + KEY_OF_ACCOUNTS, pair.keyPem());
+      files.write(layout.tls() + KEY_OF_ACCOUNTS, pair.keyPem());
     }
   }
 
@@ -71,7 +73,8 @@ final class Credentials {
     Map<String, String> shared = new TreeMap<>();
     List<String> names = new ArrayList<>(List.of(KEY_OF_ACCOUNTS));
     AUTHORITIES.forEach(name -> names.addAll(List.of(name + ".crt", name + ".key")));
-    names.forEach(name -> files.text(Paths.TLS + name).ifPresent(text -> shared.put(name, text)));
+    names.forEach(
+        name -> files.text(layout.tls() + name).ifPresent(text -> shared.put(name, text)));
     try {
       return JSON.writeValueAsBytes(shared);
     } catch (JsonProcessingException e) {
@@ -84,79 +87,65 @@ final class Credentials {
     try {
       JSON.readTree(shared)
           .properties()
-          .forEach(each -> files.write(Paths.TLS + each.getKey(), each.getValue().asText()));
+          .forEach(each -> files.write(layout.tls() + each.getKey(), each.getValue().asText()));
     } catch (IOException e) {
       throw new UncheckedIOException("bootstrap data that is no JSON", e);
     }
   }
 
-  /**
-   * {@code k3s certificate rotate}: deletes all leaf certificates. The next start creates new ones.
-   */
-  static void rotate(Files files) {
-    for (String folder : List.of(Paths.TLS, Paths.AGENT + "/")) {
-      files.below(folder).stream().filter(Credentials::isOfLeaf).forEach(files::delete);
-    }
-    if (files.exists(Paths.TLS + KEY_OF_ACCOUNTS)) {
-      files.write(Paths.RENEW_LISTENER, new byte[0]);
-    }
-  }
-
-  private static boolean isOfLeaf(String file) {
-    String name = file.substring(file.lastIndexOf('/') + 1);
-    return (name.endsWith(".crt") || name.endsWith(".key"))
-        && !name.endsWith("-ca.crt")
-        && !name.endsWith("-ca.key")
-        && !name.equals(KEY_OF_ACCOUNTS);
-  }
-
   /** The CA with which joining machines verify the API. */
   String apiAuthority() {
-    return files.text(Paths.TLS + "server-ca.crt").orElse("");
+    return files.text(layout.tls() + "server-ca.crt").orElse("");
   }
 
   /** Creates the leaf certificates and kubeconfigs of a server. */
   void makeServers(Configuration configuration) {
     String node = machine.name().value();
     client("client-admin", Subject.client("system:admin", "system:masters"));
-    client("client-supervisor", Subject.client("system:k3s-supervisor", "system:masters"));
+    client(
+        "client-supervisor", Subject.client("system:" + layout + "-supervisor", "system:masters"));
     client("client-controller", Subject.client("system:kube-controller-manager"));
     client("client-scheduler", Subject.client("system:kube-scheduler"));
     client("client-kube-apiserver", Subject.client("system:apiserver", "system:masters"));
     client("client-kube-proxy", Subject.client("system:kube-proxy"));
-    client("client-k3s-controller", Subject.client("system:k3s-controller"));
-    client("client-k3s-cloud-controller", Subject.client("k3s-cloud-controller-manager"));
-    leaf(Paths.TLS + "client-auth-proxy", "request-header-ca", Subject.client("system:auth-proxy"));
-    leaf(Paths.TLS + "serving-kube-apiserver", "server-ca", api(configuration, node));
-    leaf(Paths.TLS + "etcd/client", "etcd/server-ca", Subject.client("etcd-client"));
-    leaf(Paths.TLS + "etcd/server-client", "etcd/server-ca", member(node, "etcd-server"));
-    leaf(Paths.TLS + "etcd/peer-server-client", "etcd/peer-ca", member(node, "etcd-peer"));
+    client("client-" + layout + "-controller", Subject.client("system:" + layout + "-controller"));
+    client(
+        "client-" + layout + "-cloud-controller",
+        Subject.client(layout + "-cloud-controller-manager"));
+    leaf(
+        layout.tls() + "client-auth-proxy",
+        "request-header-ca",
+        Subject.client("system:auth-proxy"));
+    leaf(layout.tls() + "serving-kube-apiserver", "server-ca", api(configuration, node));
+    leaf(layout.tls() + "etcd/client", "etcd/server-ca", Subject.client("etcd-client"));
+    leaf(layout.tls() + "etcd/server-client", "etcd/server-ca", member(node, "etcd-server"));
+    leaf(layout.tls() + "etcd/peer-server-client", "etcd/peer-ca", member(node, "etcd-peer"));
     makeListener(api(configuration, node));
     files.write(
         machine.places().adminKubeconfig(),
         kubeconfig(
                 LOCAL_API,
                 apiAuthority(),
-                text(files, Paths.TLS + "client-admin.crt"),
-                text(files, Paths.TLS + "client-admin.key"))
+                text(files, layout.tls() + "client-admin.crt"),
+                text(files, layout.tls() + "client-admin.key"))
             .yaml());
     for (String user : List.of("admin", "supervisor", "controller", "scheduler")) {
       ofServer(user, "client-" + user);
     }
-    ofServer("cloud-controller", "client-k3s-cloud-controller");
+    ofServer("cloud-controller", "client-" + layout + "-cloud-controller");
   }
 
   private void ofServer(String user, String client) {
     write(
-        Paths.CREDENTIALS + user + ".kubeconfig",
+        layout.credentials() + user + ".kubeconfig",
         LOCAL_API,
-        Paths.TLS + "server-ca.crt",
-        Paths.TLS + client);
+        layout.tls() + "server-ca.crt",
+        layout.tls() + client);
   }
 
   /** Creates the certificate of k3s' listener, which serves all clients. */
   private void makeListener(Subject subject) {
-    if (files.exists(Paths.LISTENER) && !files.exists(Paths.RENEW_LISTENER)) {
+    if (files.exists(layout.listener()) && !files.exists(layout.renewListener())) {
       return;
     }
     IssuedCertificate issued = issue(files, "server-ca", subject);
@@ -165,11 +154,11 @@ final class Credentials {
             "data",
             Map.of("tls.crt", bytes(issued.certificatePem()), "tls.key", bytes(issued.keyPem())));
     try {
-      files.write(Paths.LISTENER, JSON.writeValueAsBytes(secret));
+      files.write(layout.listener(), JSON.writeValueAsBytes(secret));
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("bytes can be written as JSON", e);
     }
-    files.delete(Paths.RENEW_LISTENER);
+    files.delete(layout.renewListener());
   }
 
   private static byte[] bytes(String pem) {
@@ -185,17 +174,17 @@ final class Credentials {
    */
   void makeNodes(Files server, String api, String dns) {
     String node = machine.name().value();
-    files.write(Paths.AGENT + "/client-ca.crt", text(server, Paths.TLS + "client-ca.crt"));
-    files.write(Paths.AGENT + "/server-ca.crt", text(server, Paths.TLS + "server-ca.crt"));
+    files.write(layout.agent() + "/client-ca.crt", text(server, layout.tls() + "client-ca.crt"));
+    files.write(layout.agent() + "/server-ca.crt", text(server, layout.tls() + "server-ca.crt"));
     node(server, "client-kubelet", Subject.client("system:node:" + node, "system:nodes"));
     copyFromServer(server, "client-kube-proxy");
-    copyFromServer(server, "client-k3s-controller");
+    copyFromServer(server, "client-" + layout + "-controller");
     Subject serving =
         Subject.server(node, List.of(node, "localhost"), List.of("127.0.0.1", machine.address()));
     write(machine.places().kubeletServing(), issue(server, "server-ca", serving));
     ofAgent("kubelet", api, "client-kubelet");
     ofAgent("kubeproxy", api, "client-kube-proxy");
-    ofAgent("k3scontroller", api, "client-k3s-controller");
+    ofAgent(layout + "controller", api, "client-" + layout + "-controller");
     files.write(
         machine.places().kubeletConfiguration(),
         "apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\nclusterDNS: [%s]\n"
@@ -220,7 +209,7 @@ final class Credentials {
         list.add(each);
       }
     }
-    return Subject.server("k3s", names, addresses);
+    return Subject.server(layout.toString(), names, addresses);
   }
 
   private Subject member(String node, String name) {
@@ -229,7 +218,7 @@ final class Credentials {
   }
 
   private void client(String name, Subject subject) {
-    leaf(Paths.TLS + name, "client-ca", subject);
+    leaf(layout.tls() + name, "client-ca", subject);
   }
 
   private void leaf(String path, String authority, Subject subject) {
@@ -253,28 +242,28 @@ final class Credentials {
 
   /** An agent requests this certificate from its server at each start. */
   private void node(Files server, String name, Subject subject) {
-    write(Paths.AGENT + "/" + name, issue(server, "client-ca", subject));
+    write(layout.agent() + "/" + name, issue(server, "client-ca", subject));
   }
 
   /** A server returns its own certificate and key as they are. */
   private void copyFromServer(Files server, String name) {
     for (String file : List.of(name + ".crt", name + ".key")) {
-      files.write(Paths.AGENT + "/" + file, text(server, Paths.TLS + file));
+      files.write(layout.agent() + "/" + file, text(server, layout.tls() + file));
     }
   }
 
   private IssuedCertificate issue(Files signer, String authority, Subject subject) {
-    byte[] certificate = bytes(text(signer, Paths.TLS + authority + ".crt"));
-    byte[] key = bytes(text(signer, Paths.TLS + authority + ".key"));
+    byte[] certificate = bytes(text(signer, layout.tls() + authority + ".crt"));
+    byte[] key = bytes(text(signer, layout.tls() + authority + ".key"));
     return Authority.parse(certificate, key).issue(keys, subject, now, Authority.LEAF_VALIDITY);
   }
 
   private void ofAgent(String user, String api, String client) {
     write(
-        Paths.AGENT + "/" + user + ".kubeconfig",
+        layout.agent() + "/" + user + ".kubeconfig",
         api,
-        Paths.AGENT + "/server-ca.crt",
-        Paths.AGENT + "/" + client);
+        layout.agent() + "/server-ca.crt",
+        layout.agent() + "/" + client);
   }
 
   /** The kubeconfig names its certificates as files, which clients read again. */

@@ -2,23 +2,19 @@ package dev.firedrill.backend.simulated.k3s;
 
 import dev.firedrill.backend.simulated.etcd.EtcdFailure;
 import dev.firedrill.backend.simulated.etcd.EtcdMember;
+import dev.firedrill.backend.simulated.machine.Files;
 import dev.firedrill.backend.simulated.machine.Invocation;
 import dev.firedrill.backend.simulated.machine.Machine;
 import dev.firedrill.backend.simulated.machine.Output;
 import dev.firedrill.backend.simulated.machine.Tool;
 import dev.firedrill.backend.simulated.machine.UnitProcess;
-import dev.firedrill.model.Component;
 import dev.firedrill.model.Version;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/** The program k3s for operators: version, etcd snapshots and certificates. */
+/** The program k3s or rke2 for operators: version, etcd snapshots and certificates. */
 public final class K3s implements Tool {
-
-  static final String SERVER_UNIT = "k3s";
-  static final String AGENT_UNIT = "k3s-agent";
 
   private static final Duration UNPACKING = Duration.ofMillis(150);
   private static final Duration SAVING = Duration.ofMillis(1200);
@@ -29,17 +25,18 @@ public final class K3s implements Tool {
 
   @Override
   public Output run(Invocation invocation) {
-    Version version = invocation.machine().programs().get(new Component("k3s"));
+    Layout layout = Layout.of(invocation.machine());
+    Version version = invocation.machine().programs().get(layout.component());
     if (version == null) {
-      return new Output(127, "", Paths.PROGRAM + NO_SUCH_FILE);
+      return new Output(127, "", layout.program() + NO_SUCH_FILE);
     }
     invocation.time().takes(UNPACKING);
     List<String> argv = invocation.argv();
     if (argv.size() == 2 && argv.get(1).equals("--version")) {
-      return version("k3s", version);
+      return version(layout.toString(), version);
     }
     if (argv.size() == 3 && argv.subList(1, 3).equals(List.of("certificate", "rotate"))) {
-      Credentials.rotate(invocation.machine().files());
+      rotate(layout, invocation.machine().files());
       return Output.printed("");
     }
     if (argv.size() > 2 && argv.subList(1, 3).equals(List.of("etcd-snapshot", "save"))) {
@@ -57,7 +54,8 @@ public final class K3s implements Tool {
       return notSimulated(invocation);
     }
     String file = invocation.argument(0);
-    return Stream.of(SERVER_UNIT, AGENT_UNIT)
+    return Layout.of(invocation.machine())
+        .units()
         .flatMap(unit -> invocation.machine().units().process(unit).stream())
         .filter(process -> file.equals("/proc/" + process.pid() + "/exe"))
         .map(UnitProcess::version)
@@ -72,7 +70,7 @@ public final class K3s implements Tool {
    */
   public static Tool askingContainerd(Tool program) {
     return invocation ->
-        Stream.of(SERVER_UNIT, AGENT_UNIT).anyMatch(invocation.machine().units()::isActive)
+        Layout.of(invocation.machine()).units().anyMatch(invocation.machine().units()::isActive)
             ? program.run(invocation)
             : Output.failed(
                 "level=fatal msg=\"validate service connection: validate CRI v1 runtime API for"
@@ -84,7 +82,7 @@ public final class K3s implements Tool {
   static Optional<Server> server(Machine machine) {
     return machine
         .units()
-        .find(SERVER_UNIT)
+        .find(Layout.of(machine).serverUnit())
         .filter(Process.class::isInstance)
         .flatMap(unit -> ((Process) unit).role())
         .map(Server.class::cast);
@@ -92,12 +90,14 @@ public final class K3s implements Tool {
 
   private static Output save(Invocation invocation) {
     Machine machine = invocation.machine();
+    Layout layout = Layout.of(machine);
     List<String> argv = invocation.argv();
     Optional<EtcdMember> member = server(machine).filter(Server::isUp).flatMap(Server::etcd);
     if (member.isEmpty()) {
       return fatal("Get \"https://127.0.0.1:6443/db/info\": connect: connection refused");
     }
-    if (machine.files().exists(Paths.SQLITE) || !argv.contains("--etcd-snapshot-compress=false")) {
+    if (machine.files().exists(layout.sqlite())
+        || !argv.contains("--etcd-snapshot-compress=false")) {
       return notSimulated(invocation);
     }
     invocation.time().takes(SAVING);
@@ -110,7 +110,7 @@ public final class K3s implements Tool {
                 option(argv, "--name", "on-demand"),
                 machine.name(),
                 invocation.time().now().getEpochSecond());
-    String folder = option(argv, "--etcd-snapshot-dir", Paths.SERVER + "/db/snapshots");
+    String folder = option(argv, "--etcd-snapshot-dir", layout.server() + "/db/snapshots");
     try {
       machine.files().write(folder + "/" + name, member.get().snapshot());
     } catch (EtcdFailure | IllegalStateException away) {
@@ -136,5 +136,25 @@ public final class K3s implements Tool {
 
   static Output notSimulated(Invocation invocation) {
     return new Output(127, "", "not simulated: " + invocation.line() + "\n");
+  }
+
+  /**
+   * {@code k3s certificate rotate}: deletes all leaf certificates. The next start creates new ones.
+   */
+  private static void rotate(Layout layout, Files files) {
+    for (String folder : List.of(layout.tls(), layout.agent() + "/")) {
+      files.below(folder).stream().filter(K3s::isOfLeaf).forEach(files::delete);
+    }
+    if (files.exists(layout.tls() + Credentials.KEY_OF_ACCOUNTS)) {
+      files.write(layout.renewListener(), new byte[0]);
+    }
+  }
+
+  private static boolean isOfLeaf(String file) {
+    String name = file.substring(file.lastIndexOf('/') + 1);
+    return (name.endsWith(".crt") || name.endsWith(".key"))
+        && !name.endsWith("-ca.crt")
+        && !name.endsWith("-ca.key")
+        && !name.equals(Credentials.KEY_OF_ACCOUNTS);
   }
 }

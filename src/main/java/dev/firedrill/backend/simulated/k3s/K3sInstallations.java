@@ -2,11 +2,15 @@ package dev.firedrill.backend.simulated.k3s;
 
 import dev.firedrill.backend.simulated.access.SimulatedClients;
 import dev.firedrill.backend.simulated.kernel.Simulation;
+import dev.firedrill.backend.simulated.machine.ContainerSpec;
+import dev.firedrill.backend.simulated.machine.Machine;
 import dev.firedrill.backend.simulated.network.Address;
 import dev.firedrill.backend.simulated.network.Listener;
 import dev.firedrill.backend.simulated.network.Network;
 import dev.firedrill.backend.simulated.network.Unreachable;
 import dev.firedrill.backend.simulated.pki.Keys;
+import dev.firedrill.backend.simulated.traffic.KubeProxy;
+import dev.firedrill.backend.simulated.traffic.NodeServiceView;
 import dev.firedrill.backend.simulated.traffic.ServiceRules;
 import java.net.URI;
 import java.util.ArrayList;
@@ -47,8 +51,14 @@ final class K3sInstallations {
     return keys;
   }
 
-  ServiceRules rules() {
-    return rules;
+  KubeProxy kubeProxy(Machine machine, ContainerSpec spec) {
+    return new KubeProxy(
+        simulation,
+        machine,
+        network,
+        spec,
+        rules,
+        NodeServiceView.by(machine, network, clients, Layout.of(machine).proxyKubeconfig()));
   }
 
   void begun(Server server) {

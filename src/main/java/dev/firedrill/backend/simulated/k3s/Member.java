@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +28,6 @@ final class Member {
   private static final Duration LOOK_AFTER_LEARNERS = Duration.ofSeconds(15);
   private static final Duration BETWEEN_TESTS = Duration.ofSeconds(5);
   private static final int NAME_BYTES = 4;
-  private static final String REMOVED = "permanently removed";
 
   /** kine listens at a Unix socket. No other program uses these ports. */
   private static final String KINE = "http://127.0.0.1:1";
@@ -38,24 +36,30 @@ final class Member {
 
   private final K3sInstallations installations;
   private final Machine machine;
+  private final Layout layout;
   private final Files files;
   private final boolean sqlite;
-  private final Consumer<String> ended;
-  private @Nullable EtcdMember etcd;
+  private final ServerComponents components;
+
   private @Nullable Recurring learners;
   private Instant nextTest = Instant.MIN;
 
-  Member(K3sInstallations installations, Machine machine, boolean sqlite, Consumer<String> ended) {
+  Member(
+      K3sInstallations installations,
+      Machine machine,
+      boolean sqlite,
+      ServerComponents components) {
     this.installations = installations;
     this.machine = machine;
+    this.layout = Layout.of(machine);
     this.files = machine.files();
     this.sqlite = sqlite;
-    this.ended = ended;
+    this.components = components;
   }
 
   /** True if the member has data from an earlier start. */
-  static boolean isInitialised(Files files) {
-    return files.exists(Paths.ETCD_DATA);
+  static boolean isInitialised(Machine machine) {
+    return machine.files().exists(Layout.of(machine).etcdData());
   }
 
   /** Starts with the existing data. */
@@ -100,7 +104,7 @@ final class Member {
     int hyphen = name.lastIndexOf('-');
     String node = hyphen > 1 ? name.substring(0, hyphen) : name;
     if (!name.equals(name()) && node.equals(machine.name().value())) {
-      files.delete(Paths.ETCD_NAME);
+      files.delete(layout.etcdName());
       throw new StartFailed(
           "etcd cluster join failed: duplicate node name found, please use a unique name for this"
               + " node");
@@ -109,7 +113,7 @@ final class Member {
 
   /** The etcd member; empty before its start. */
   Optional<EtcdMember> etcd() {
-    return Optional.ofNullable(etcd);
+    return components.etcd();
   }
 
   /** True if the member is a voter and answers. Tests this every 5 s. */
@@ -153,42 +157,31 @@ final class Member {
     }
   }
 
-  /** Kills the member at once; a leader does not transfer its leadership. */
+  /** Ends the promotion of learners. */
   void end() {
     if (learners != null) {
       learners.close();
-    }
-    if (etcd != null) {
-      etcd.kill();
     }
   }
 
   private void begin(String... initial) {
     Simulation simulation = installations.simulation();
-    List<String> command =
-        new ArrayList<>(sqlite ? kine(name()) : command(name(), machine.address()));
+    List<String> command = new ArrayList<>(sqlite ? kine(name()) : command(name(), machine));
     command.addAll(List.of(initial));
     command.removeIf(String::isEmpty);
-    EtcdMember begun =
-        new EtcdMember(
-            simulation,
-            installations.network(),
-            machine,
-            Installation.etcd(machine),
-            command,
-            this::ended);
-    etcd = begun;
-    begun.start();
+    components.startEtcd(command);
     learners =
         simulation.every(
-            LOOK_AFTER_LEARNERS, "k3s " + machine.name() + ": learners", this::promote);
+            LOOK_AFTER_LEARNERS,
+            "k3s " + machine.name() + ": learners",
+            () -> etcd().ifPresent(Member::promote));
   }
 
-  private static List<String> kine(String name) {
+  private List<String> kine(String name) {
     return List.of(
         "kine",
         "--name=" + name,
-        "--data-dir=" + Paths.SQLITE,
+        "--data-dir=" + layout.sqlite(),
         "--advertise-client-urls=" + KINE,
         "--listen-client-urls=" + KINE,
         "--listen-peer-urls=http://127.0.0.1:" + KINE_PEER);
@@ -200,8 +193,8 @@ final class Member {
         ? List.of("--etcd-servers=" + KINE)
         : List.of(
             "--etcd-servers=https://127.0.0.1:2379",
-            "--etcd-certfile=" + Paths.TLS + "etcd/client.crt",
-            "--etcd-cafile=" + Paths.TLS + "etcd/server-ca.crt");
+            "--etcd-certfile=" + layout.tls() + "etcd/client.crt",
+            "--etcd-cafile=" + layout.tls() + "etcd/server-ca.crt");
   }
 
   /** With SQLite there is only one server, whose controllers elect no leader. */
@@ -210,13 +203,15 @@ final class Member {
   }
 
   /** The command line without the options for the initial cluster. */
-  static List<String> command(String name, String address) {
-    String tls = Paths.TLS + "etcd/";
+  static List<String> command(String name, Machine machine) {
+    Layout layout = Layout.of(machine);
+    String address = machine.address();
+    String tls = layout.tls() + "etcd/";
     String client = HostPort.https(address, 2379);
     return List.of(
         "etcd",
         "--name=" + name,
-        "--data-dir=" + Paths.ETCD,
+        "--data-dir=" + layout.etcd(),
         "--advertise-client-urls=" + client,
         "--listen-client-urls=https://127.0.0.1:2379," + client,
         "--listen-peer-urls=https://127.0.0.1:2380," + HostPort.https(address, 2380),
@@ -228,17 +223,7 @@ final class Member {
         "--peer-trusted-ca-file=" + tls + "peer-ca.crt");
   }
 
-  /** A removed member does not end the k3s process. The next start deletes its data. */
-  private void ended(String why) {
-    if (why.contains(REMOVED)) {
-      files.write(Paths.TOMBSTONE, new byte[0]);
-    } else {
-      ended.accept("etcd exited: " + why);
-    }
-  }
-
-  private void promote() {
-    EtcdMember running = etcd().orElseThrow();
+  private static void promote(EtcdMember running) {
     try {
       if (running.status().leaderId() != running.status().memberId()) {
         return;
@@ -264,13 +249,14 @@ final class Member {
     return sqlite
         ? machine.name().value()
         : files
-            .text(Paths.ETCD_NAME)
-            .orElseGet(() -> newName(files, machine.name().value(), installations.simulation()));
+            .text(layout.etcdName())
+            .orElseGet(() -> newName(machine, installations.simulation()));
   }
 
-  static String newName(Files files, String node, Simulation simulation) {
-    String name = node + "-" + HexFormat.of().formatHex(simulation.random().bytes(NAME_BYTES));
-    files.write(Paths.ETCD_NAME, name);
+  static String newName(Machine machine, Simulation simulation) {
+    String name =
+        machine.name() + "-" + HexFormat.of().formatHex(simulation.random().bytes(NAME_BYTES));
+    machine.files().write(Layout.of(machine).etcdName(), name);
     return name;
   }
 }

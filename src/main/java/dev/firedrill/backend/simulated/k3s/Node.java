@@ -5,8 +5,6 @@ import dev.firedrill.backend.simulated.machine.ContainerSpec;
 import dev.firedrill.backend.simulated.machine.Machine;
 import dev.firedrill.backend.simulated.machine.Program;
 import dev.firedrill.backend.simulated.program.Flannel;
-import dev.firedrill.backend.simulated.traffic.KubeProxy;
-import dev.firedrill.backend.simulated.traffic.NodeServiceView;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,6 +15,7 @@ final class Node {
 
   private final K3sInstallations installations;
   private final Machine machine;
+  private final Layout layout;
   private final Kubelet kubelet;
   private final List<Program> running = new ArrayList<>();
 
@@ -24,26 +23,31 @@ final class Node {
   Node(K3sInstallations installations, Machine machine, Kubelet kubelet) {
     this.installations = installations;
     this.machine = machine;
+    this.layout = Layout.of(machine);
     this.kubelet = kubelet;
   }
 
+  /** Does nothing if the node runs. */
   void start() {
+    if (!running.isEmpty()) {
+      return;
+    }
+    StaticPods pods = new StaticPods(machine);
+    if (layout == Layout.RKE2) {
+      pods.removeOutdated();
+    }
     kubelet.start();
     running.add(
         new Flannel(installations.simulation(), installations.network(), installations.clients())
             .daemon(machine));
+    if (layout == Layout.RKE2) {
+      pods.add(List.of(PROXY));
+      return;
+    }
     running.add(
-        new KubeProxy(
-            installations.simulation(),
+        installations.kubeProxy(
             machine,
-            installations.network(),
-            new ContainerSpec("", "", "", PROXY, PROXY, List.of(PROXY), machine.address()),
-            installations.rules(),
-            NodeServiceView.by(
-                machine,
-                installations.network(),
-                installations.clients(),
-                Paths.PROXY_KUBECONFIG)));
+            new ContainerSpec("", "", "", PROXY, PROXY, List.of(PROXY), machine.address())));
     machine.inside().add(PROXY);
   }
 

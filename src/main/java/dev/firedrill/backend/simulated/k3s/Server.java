@@ -1,21 +1,15 @@
 package dev.firedrill.backend.simulated.k3s;
 
 import dev.firedrill.backend.simulated.api.ApiServer;
-import dev.firedrill.backend.simulated.control.ControlPrograms;
 import dev.firedrill.backend.simulated.etcd.EtcdMember;
 import dev.firedrill.backend.simulated.kernel.Recurring;
 import dev.firedrill.backend.simulated.kernel.Simulation;
-import dev.firedrill.backend.simulated.machine.ContainerSpec;
 import dev.firedrill.backend.simulated.machine.Files;
 import dev.firedrill.backend.simulated.machine.Machine;
-import dev.firedrill.backend.simulated.machine.Program;
 import dev.firedrill.backend.simulated.network.Address;
 import dev.firedrill.backend.simulated.network.Listener;
-import dev.firedrill.model.Component;
-import dev.firedrill.model.Version;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -25,8 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code k3s server}: runs etcd, the API server, the controller manager, the scheduler and the node
- * components in one process, and starts them in this order. Notifies systemd when its API is ready.
+ * {@code k3s server} or {@code rke2 server}: runs etcd, the API server, the controller manager, the
+ * scheduler and the node components. Notifies systemd when its API is ready.
  */
 final class Server implements Role {
 
@@ -38,14 +32,14 @@ final class Server implements Role {
 
   private final K3sInstallations installations;
   private final Machine machine;
+  private final Layout layout;
   private final Files files;
   private final Node node;
   private final Consumer<String> ended;
-  private final Version version;
+  private final ServerComponents components;
   private final Configuration configuration;
   private final Member member;
-  private final List<Program> programs = new ArrayList<>();
-  private @Nullable ApiServer api;
+
   private @Nullable ClusterObjects objects;
   private @Nullable Recurring looking;
   private Instant next = Instant.MIN;
@@ -62,16 +56,21 @@ final class Server implements Role {
   Server(K3sInstallations installations, Machine machine, Node node, Consumer<String> ended) {
     this.installations = installations;
     this.machine = machine;
+    this.layout = Layout.of(machine);
     this.files = machine.files();
     this.node = node;
     this.ended = ended;
-    this.version = Objects.requireNonNull(machine.programs().get(new Component("k3s")));
-    this.configuration = Configuration.read(files, Paths.CONFIG);
+    this.components =
+        layout == Layout.RKE2
+            ? new Supervisor(installations, machine, node)
+            : new EmbeddedComponents(installations, machine, ended);
+    this.configuration = Configuration.read(files, layout.config());
     boolean sqlite =
-        !configuration.clusterInit()
+        layout == Layout.K3S
+            && !configuration.clusterInit()
             && configuration.server().isEmpty()
-            && !Member.isInitialised(files);
-    this.member = new Member(installations, machine, sqlite, ended);
+            && !Member.isInitialised(machine);
+    this.member = new Member(installations, machine, sqlite, components);
   }
 
   @Override
@@ -89,10 +88,7 @@ final class Server implements Role {
       looking.close();
     }
     node.end();
-    programs.forEach(Program::kill);
-    if (api != null) {
-      api.stop();
-    }
+    components.end();
     if (objects != null) {
       objects.close();
     }
@@ -104,9 +100,9 @@ final class Server implements Role {
     return stage == Stage.UP;
   }
 
-  /** True if the listener is this server's API server. */
+  /** True if machines join this server at that listener. */
   boolean serves(Listener listener) {
-    return listener == api;
+    return components.serves(listener);
   }
 
   /** The address of its API. */
@@ -141,7 +137,7 @@ final class Server implements Role {
   /** The reason why a machine with that token may not join; empty if it may. */
   Optional<String> refuses(Token token) {
     Token own = token();
-    String digest = Token.digest(files.text(Paths.TLS + "server-ca.crt").orElse(""));
+    String digest = Token.digest(files.text(layout.tls() + "server-ca.crt").orElse(""));
     if (!token.authority().isEmpty() && !token.authority().equals(digest)) {
       return Optional.of(
           "failed to validate token: token CA hash does not match the Cluster CA certificate hash:"
@@ -153,7 +149,7 @@ final class Server implements Role {
   }
 
   private Token token() {
-    return Token.parse(files.text(Paths.TOKEN).orElse(""));
+    return Token.parse(files.text(layout.token()).orElse(""));
   }
 
   private void look() {
@@ -175,10 +171,10 @@ final class Server implements Role {
   }
 
   private void begin(Instant now) {
-    if (files.exists(Paths.TOMBSTONE)) {
-      files.delete(Paths.ETCD);
+    if (files.exists(layout.tombstone())) {
+      files.delete(layout.etcd());
     }
-    boolean initialised = Member.isInitialised(files);
+    boolean initialised = Member.isInitialised(machine);
     boolean joins = !configuration.server().isEmpty() && !initialised;
     Credentials credentials = new Credentials(machine, installations.keys(), now);
     Token given = given();
@@ -189,8 +185,8 @@ final class Server implements Role {
     }
     credentials.makeAuthorities();
     Token token = given.of(credentials.apiAuthority());
-    files.write(Paths.TOKEN, token.text());
-    files.write(Paths.AGENT_TOKEN, token.text());
+    files.write(layout.token(), token.text());
+    files.write(layout.agentToken(), token.text());
     credentials.makeServers(configuration);
     credentials.makeNodes(files, "https://127.0.0.1:6443", configuration.dns());
     if (joins) {
@@ -207,7 +203,7 @@ final class Server implements Role {
 
   /** The configured or stored token, or a new one. */
   private Token given() {
-    String file = configuration.tokenFile().isEmpty() ? Paths.TOKEN : configuration.tokenFile();
+    String file = configuration.tokenFile().isEmpty() ? layout.token() : configuration.tokenFile();
     Optional<String> text = files.text(file);
     if (text.isEmpty() && !configuration.tokenFile().isEmpty()) {
       throw new StartFailed("open " + file + ": no such file or directory");
@@ -248,52 +244,29 @@ final class Server implements Role {
         || !member.keep(token(), new Credentials(machine, installations.keys(), next).shared())) {
       return;
     }
-    files.delete(Paths.RESET_FLAG);
-    ApiServer begun =
-        new ApiServer(
-            installations.simulation(),
-            installations.network(),
-            machine,
-            version,
-            Stream.concat(
-                    Stream.of(
-                        "kube-apiserver",
-                        "--service-cluster-ip-range=" + configuration.serviceSubnet()),
-                    member.clientFlags().stream())
-                .toList(),
-            why -> ended.accept("apiserver exited: " + why));
-    api = begun;
+    files.delete(layout.resetFlag());
     stage = Stage.API;
-    begun.start();
+    components.startApiServer(
+        Stream.concat(
+                Stream.of(
+                    "kube-apiserver",
+                    "--service-cluster-ip-range=" + configuration.serviceSubnet()),
+                member.clientFlags().stream())
+            .toList());
   }
 
   private void startOthers() {
-    if (api == null || !api.ready()) {
+    if (!components.isApiReady()) {
       return;
     }
-    ControlPrograms control =
-        new ControlPrograms(
-            installations.simulation(), installations.network(), installations.clients());
-    programs.add(
-        control.controllerManager(
-            machine,
-            spec(
-                "kube-controller-manager",
-                "--cluster-cidr=" + configuration.podSubnet(),
-                member.election()),
-            why -> ended.accept("controller-manager exited: " + why)));
-    programs.add(
-        control.scheduler(
-            machine,
-            spec("kube-scheduler", member.election()),
-            why -> ended.accept("scheduler exited: " + why)));
+    components.startControllers(
+        List.of(
+            "kube-controller-manager",
+            "--cluster-cidr=" + configuration.podSubnet(),
+            member.election()),
+        List.of("kube-scheduler", member.election()));
     objects = ClusterObjects.of(installations, machine);
     node.start();
     stage = Stage.UP;
-  }
-
-  private ContainerSpec spec(String name, String... arguments) {
-    List<String> command = Stream.concat(Stream.of(name), Stream.of(arguments)).toList();
-    return new ContainerSpec("", "", "", name, name, command, machine.address());
   }
 }

@@ -69,7 +69,7 @@ public final class Sqlite3 implements Tool {
   private static Optional<byte[]> content(Machine machine, String file) {
     Files files = machine.files();
     Optional<EtcdMember> running =
-        file.equals(Paths.SQLITE) && files.exists(file)
+        file.equals(Layout.K3S.sqlite()) && files.exists(file)
             ? K3s.server(machine).flatMap(Server::etcd)
             : Optional.empty();
     return running.map(SqliteFile::copy).or(() -> files.read(file));

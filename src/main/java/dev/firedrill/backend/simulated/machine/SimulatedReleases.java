@@ -75,7 +75,7 @@ public final class SimulatedReleases implements ReleaseSource {
   }
 
   private static boolean isOfKubeadm(Version version) {
-    return !Releases.isK3s(version) && Releases.known().find(version).isPresent();
+    return Releases.isKubeadm(version) && Releases.known().find(version).isPresent();
   }
 
   /** Prepares the machine as a new container with that release's node image. */

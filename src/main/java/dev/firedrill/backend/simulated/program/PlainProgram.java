@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param end runs when the program stops
  */
-record PlainProgram(Runnable end) implements Program {
+public record PlainProgram(Runnable end) implements Program {
 
   @Override
   public void stop() {

@@ -27,6 +27,9 @@ public final class LoadBalancer {
   /** The port of the API. */
   public static final int API_PORT = 6443;
 
+  /** The port at which machines join RKE2 servers. It has no health checks. */
+  public static final int SUPERVISOR_PORT = 9345;
+
   /** The port of the workload. */
   public static final int WORKLOAD_PORT = 80;
 
@@ -57,6 +60,17 @@ public final class LoadBalancer {
     LoadBalancer balancer = new LoadBalancer(network, new Pods(network), topology);
     network.listen(new Address(balancer.host, API_PORT), (Forwarder) balancer::apiServer);
     network.listen(new Address(balancer.host, WORKLOAD_PORT), balancer.new Workload());
+    Servers supervisors =
+        new Servers(addresses(topology, topology.controlPlanes(), SUPERVISOR_PORT), 1, 1);
+    network.listen(
+        new Address(balancer.host, SUPERVISOR_PORT),
+        (Forwarder)
+            () ->
+                supervisors.inTurn().stream()
+                    .filter(
+                        each ->
+                            network.reaches(balancer.host, each.host()) && balancer.listens(each))
+                    .findFirst());
     simulation.every(
         API_CHECK,
         "load balancer checks API servers",

@@ -1,0 +1,86 @@
+package dev.firedrill.distribution.k3s;
+
+import dev.firedrill.commandline.Systemctl;
+import dev.firedrill.model.Component;
+import dev.firedrill.ports.NodeShell;
+import java.util.List;
+import java.util.Optional;
+
+/** k3s, or RKE2, which is built from the code of k3s and has the same files under its own name. */
+enum Flavor {
+  K3S("k3s", "k3s"),
+  RKE2("rke2", "rke2-server");
+
+  private final String program;
+  private final String serverUnit;
+
+  Flavor(String program, String serverUnit) {
+    this.program = program;
+    this.serverUnit = serverUnit;
+  }
+
+  /** The program, as a part of a release. */
+  Component component() {
+    return new Component(program);
+  }
+
+  /** The configuration folder. */
+  String etc() {
+    return "/etc/rancher/" + program;
+  }
+
+  /** The configuration. The machine image adds its own files in {@code config.yaml.d}. */
+  String config() {
+    return etc() + "/config.yaml";
+  }
+
+  /** The token of this machine. A server needs it again if its data is lost. */
+  String joinToken() {
+    return etc() + "/firedrill-join-token";
+  }
+
+  /** The administrator's kubeconfig on a server. */
+  String kubeconfig() {
+    return etc() + "/" + program + ".yaml";
+  }
+
+  /** The folder with all data unless {@code --data-dir} names another. */
+  String data() {
+    return "/var/lib/rancher/" + program;
+  }
+
+  K3sService server() {
+    return new K3sService(serverUnit);
+  }
+
+  K3sService agent() {
+    return new K3sService(program + "-agent");
+  }
+
+  List<K3sService> services() {
+    return List.of(server(), agent());
+  }
+
+  /** The enabled service of the machine, if any. */
+  Optional<K3sService> service(NodeShell node) {
+    return services().stream()
+        .filter(each -> node.run(Systemctl.isEnabled(each.unit())).succeeded())
+        .findFirst();
+  }
+
+  /** Reads the options. A machine without an enabled service counts as a stopped server. */
+  K3sOptions options(NodeShell node) {
+    return new K3sOptions(this, node, service(node).orElse(server()).unit());
+  }
+
+  /** Reads the paths from the options on a machine. */
+  K3sFiles files(NodeShell node) {
+    return options(node).files();
+  }
+
+  /** The name of the program, which is also a part of many file names. */
+  @Override
+  public String toString() {
+    return program;
+  }
+}
