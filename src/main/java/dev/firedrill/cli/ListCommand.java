@@ -120,7 +120,7 @@ final class ListCommand implements Callable<Integer> {
     }
 
     static Group of(String name, Scenario scenario) {
-      if (name.startsWith("wrong/")) {
+      if (name.startsWith("wrong/") || name.contains("/wrong-")) {
         return WRONG;
       }
       if (name.startsWith("regression/")) {

@@ -17,6 +17,9 @@ final class NeededConnections {
   /** A peer must reach one of these ports of another one. */
   record Need(Peer from, Peer to, List<Peer.Port> ports, String reason) {}
 
+  /** The annotation of a workload with the names of Services that it never calls. */
+  private static final String UNUSED = "firedrill.dev/does-not-call";
+
   private final ObjectSet objects;
   private final Connections connections;
   private final List<PodOwner> workloads;
@@ -43,6 +46,7 @@ final class NeededConnections {
           .filter(
               service ->
                   settings.contains(service.name())
+                      && mayCall(workload, service)
                       && (workload.object().is("StatefulSet") || !Peer.isBehind(workload, service)))
           .forEach(service -> mentioned(workload, settings, service));
       if (workload.hasToken(objects) && !grants.own(workload.subject()).isEmpty()) {
@@ -75,7 +79,74 @@ final class NeededConnections {
                         webhooks.title() + " calls it"));
       }
     }
+    objects.of("Ingress").forEach(ingress -> routes(ingress, grants));
     return found;
+  }
+
+  /**
+   * An ingress controller writes the status of Ingresses, and receives connections from outside.
+   */
+  private void routes(ApiObject ingress, Grants grants) {
+    List<PodOwner> controllers =
+        workloads.stream()
+            .filter(
+                each ->
+                    grants.own(each.subject()).stream()
+                        .anyMatch(may -> may.resource().equals("ingresses/status")))
+            .filter(
+                each ->
+                    each.pod().path("hostNetwork").asBoolean()
+                        || each.pod().findValue("hostPort") != null
+                        || found.stream()
+                            .anyMatch(
+                                need ->
+                                    need.from().name().equals(Peer.OUTSIDE)
+                                        && need.to().name().equals(each.title())))
+            .toList();
+    String name = ingress.spec().path("ingressClassName").asText();
+    List<PodOwner> ofClass =
+        controllers.stream()
+            .filter(
+                each ->
+                    settings(each)
+                        .matches("(?is).*ingress.?class=%s(\\s.*)?".formatted(Pattern.quote(name))))
+            .toList();
+    for (JsonNode backend : ingress.spec().findValues("service")) {
+      objects
+          .find("Service", ingress.namespace(), backend.path("name").asText())
+          .ifPresent(
+              service -> {
+                String port =
+                    service
+                        .spec()
+                        .path("ports")
+                        .valueStream()
+                        .filter(
+                            each ->
+                                each.has("name")
+                                    && each.path("name").equals(backend.at("/port/name")))
+                        .map(each -> each.path("port"))
+                        .findFirst()
+                        .orElse(backend.at("/port/number"))
+                        .asText();
+                (ofClass.isEmpty() ? controllers : ofClass)
+                    .stream()
+                        .filter(each -> mayCall(each, service))
+                        .forEach(
+                            each ->
+                                add(
+                                    connections.peer(each.title()),
+                                    service,
+                                    port,
+                                    ingress.title() + " routes to it"));
+              });
+    }
+  }
+
+  private static boolean mayCall(PodOwner workload, ApiObject service) {
+    return !List.of(
+            workload.object().metadata().path("annotations").path(UNUSED).asText().split(", *"))
+        .contains(service.name());
   }
 
   /**
@@ -87,7 +158,13 @@ final class NeededConnections {
         Pattern.compile(
                 "(//|@|-\\d+\\.|(?i:host|hostname|addr|address|server|url|endpoint)s?\"?[=: ]+\"?|(?<![\\w./-]))%s(\\.%s(?:\\.svc[\\w.]*)?)?(?::(\\d+))?(?![\\w.-])"
                     .formatted(Pattern.quote(service.name()), Pattern.quote(service.namespace())))
-            .matcher(settings);
+
+            // A list with several names of one Service is for a certificate.
+            .matcher(
+                settings.replaceAll(
+                    "%1$s[\\w.-]*(,%1$s(\\.[\\w.-]+)?(?![\\w-]))+"
+                        .formatted(Pattern.quote(service.name())),
+                    ""));
     while (address.find()) {
       String port = Objects.requireNonNullElse(address.group(3), "");
       if (address.group(2) != null

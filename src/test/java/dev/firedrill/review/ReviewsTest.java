@@ -135,4 +135,49 @@ class ReviewsTest {
         .hasSize(2)
         .allMatch(each -> each.contains("no role left"));
   }
+
+  /** From ingress-nginx: its Job lists the names for a certificate. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--host=backend,backend.shop.svc | none | 0",
+        "--host=backend | none | 1",
+        "--host=backend | backend | 0"
+      })
+  void a_name_is_not_always_a_connection(String argument, String unused, int blockers)
+      throws IOException {
+    assertThat(
+            refused(
+                """
+     kind: Job
+     metadata: {name: certs, namespace: shop, annotations: {firedrill.dev/does-not-call: %s}}
+     spec: {template: {spec: {containers: [{args: ["%s"]}]}}}
+     """
+                    .formatted(unused, argument)))
+        .hasSize(blockers);
+  }
+
+  @Test
+  void an_ingress_controller_needs_the_pods_of_its_routes() throws IOException {
+    assertThat(
+            refused(
+                """
+     --- {kind: Ingress, metadata: {name: api, namespace: shop}, spec: {defaultBackend: {service: {name: backend, port: {number: 80}}}}}
+     --- {kind: Deployment, metadata: {name: edge, namespace: edge}, spec: {template: {spec: {containers: [{ports: [{containerPort: 80, hostPort: 80}]}]}}}}
+     --- {kind: ClusterRole, metadata: {name: edge}, rules: [{apiGroups: [networking.k8s.io], resources: [ingresses/status], verbs: [update]}]}
+     --- {kind: ClusterRoleBinding, metadata: {name: edge}, roleRef: {kind: ClusterRole, name: edge}, subjects: [{kind: ServiceAccount, name: default, namespace: edge}]}
+     """))
+        .singleElement()
+        .asString()
+        .contains("Ingress shop/api routes to it");
+  }
+
+  private List<String> refused(String more) throws IOException {
+    new NetworkReview(
+            shop.after(new ObjectChange(objects("policies", "", ""), List.of()))
+                .after(new ObjectChange(parse(more), List.of())))
+        .audit(review);
+    return review.sentences(Severity.BLOCKER);
+  }
 }

@@ -31,6 +31,9 @@ final class NodePreflight {
 
   private static final Duration ADD_ONS = Duration.ofMinutes(1);
 
+  /** After a restart of the API server, a kubelet can need 90 s to correct a mirror pod. */
+  private static final Duration MIRROR_PODS = Duration.ofMinutes(2);
+
   private final OperationContext context;
   private final Checks checks;
 
@@ -65,7 +68,7 @@ final class NodePreflight {
           SystemPods.ready(
               context.cluster().kubernetes().client(),
               pod -> !SystemPods.isEssential(pod.getMetadata(), pod.getSpec())),
-          ADD_ONS);
+          MIRROR_PODS);
     } catch (WaitTimeout e) {
       observed =
           e.getMessage()

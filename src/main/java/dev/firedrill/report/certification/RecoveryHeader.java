@@ -20,7 +20,10 @@ public record RecoveryHeader(Outcome outcome, String sentence, String details, b
   public void write(Markup page) {
     VerdictBadge badge = VerdictBadge.of(outcome);
     page.raw("<!doctype html>\n").open("html", "lang", "en");
-    Page.head(page, badge.text() + ": certified recoveries", badge.text() + ": " + sentence);
+    Page.head(
+        page,
+        badge.text() + (simulated ? ": simulated recoveries" : ": certified recoveries"),
+        badge.text() + ": " + sentence);
     page.open("body").open("main").line();
     page.open("header", "class", "verdict " + badge.style());
     page.open("div", "class", "headline");

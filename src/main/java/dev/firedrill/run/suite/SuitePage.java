@@ -78,8 +78,8 @@ record SuitePage(Suite suite, List<Scenario> scenarios, History history) {
     page.close();
     section(
         page,
-        "Are hardening and capacity in order?",
-        "The last result of each check in the change."
+        "Are hardening and capacity in order after the change?",
+        "The last result of each check. Findings of the disasters are above."
             + (first.simulated()
                 ? " A simulated cluster stores Pod Security labels, network policies and audit flags, but does not enforce them."
                 : ""));

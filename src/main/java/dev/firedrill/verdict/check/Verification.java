@@ -2,6 +2,7 @@ package dev.firedrill.verdict.check;
 
 import dev.firedrill.history.History;
 import dev.firedrill.history.Observation.CheckMade;
+import dev.firedrill.history.Observation.StepFinished;
 import dev.firedrill.model.StepPurpose;
 import dev.firedrill.verdict.FindingBuilder;
 import dev.firedrill.verdict.timeline.Interval;
@@ -49,7 +50,8 @@ final class Verification {
             sick.get().at(),
             sick.get().object(),
             "is not healthy at the end: " + sick.get().seen());
-      } else if (steps.stoppedAt().isPresent()) {
+      } else if (steps.stoppedAt().isPresent()
+          || history.last(StepFinished.class).filter(end -> !end.succeeded()).isPresent()) {
         assessment.missing("verify-cluster did not run, because an earlier step failed");
       } else {
         assessment.missing(
