@@ -440,6 +440,8 @@
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
             <allure.results.directory>${project.build.directory}/allure-results</allure.results.directory>
+            <!-- The first HTTP server of a JVM reads this for all. Without it, each response waits 40 ms. -->
+            <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>
           </systemPropertyVariables>
           <environmentVariables>
             <!-- As the launcher sets them, for KindContainer. -->

@@ -49,6 +49,7 @@ record EksWalk(
   /** Returns the old nodes in the order of their drains. */
   List<DrainedNode> upgrade(ClusterObjects cluster, List<ApiObject> nodes) {
     List<ApiObject> fargate = nodes.stream().filter(EksUpdates::isFargate).toList();
+    List<Pod> onFargate = pods(fargate).toList();
     cluster.objects().stream()
         .filter(
             each ->
@@ -58,7 +59,7 @@ record EksWalk(
         // Only AWS can place such pods.
         .filter(
             each ->
-                pods(fargate)
+                onFargate.stream()
                     .noneMatch(pod -> pod.getMetadata().getName().startsWith(each.name() + "-")))
         .forEach(this::addOn);
     List<DrainedNode> drained = new ArrayList<>();

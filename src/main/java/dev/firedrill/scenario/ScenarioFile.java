@@ -246,7 +246,7 @@ public final class ScenarioFile {
   /** Files beside the scenario. */
   private List<Path> manifests(YamlMapping workload) {
     List<Path> files = new ArrayList<>();
-    for (YamlValue item : workload.find("manifests").map(YamlValue::items).orElse(List.of())) {
+    for (YamlValue item : workload.items("manifests")) {
       item.text()
           .map(file.toAbsolutePath()::resolveSibling)
           .ifPresent(
@@ -261,7 +261,7 @@ public final class ScenarioFile {
   }
 
   private static int replicas(YamlMapping workload) {
-    return workload.find("replicas").flatMap(item -> item.as(Counts::replicas)).orElse(REPLICAS);
+    return workload.optional("replicas", Counts::replicas, REPLICAS);
   }
 
   private static String name(String text) {
