@@ -3,6 +3,7 @@ package dev.firedrill.distribution;
 import dev.firedrill.commandline.Etcd;
 import dev.firedrill.model.AgentPlacement;
 import dev.firedrill.model.Datastore;
+import dev.firedrill.model.Topology;
 import dev.firedrill.ports.Installation;
 import dev.firedrill.ports.NodeShell;
 import java.util.Map;
@@ -29,6 +30,18 @@ public interface Distribution {
    */
   default Datastore datastoreOn(NodeShell controlPlane) {
     return Datastore.ETCD;
+  }
+
+  /**
+   * Checks how an existing machine of the control plane or of etcd was set up.
+   *
+   * @throws dev.firedrill.commandline.UnexpectedContent if operations would not work there
+   */
+  void requireSupported(NodeShell machine);
+
+  /** The port of the API server on a control plane node of an existing cluster. */
+  default int apiPort(NodeShell controlPlane) {
+    return Topology.API_PORT;
   }
 
   /** The same distribution for clusters with that datastore. */

@@ -76,7 +76,7 @@ public final class SizedTopology {
         subnet,
         podSubnet,
         "10.96.0.0/16",
-        HostPort.of(balancer.isEmpty() ? machines.get(0).address() : balancer, 6443),
+        HostPort.of(balancer.isEmpty() ? machines.get(0).address() : balancer, Topology.API_PORT),
         balancer,
         machines);
   }

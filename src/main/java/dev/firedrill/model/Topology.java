@@ -34,6 +34,9 @@ public record Topology(
     Map<Component, Map<String, String>> flags,
     Datastore datastore) {
 
+  /** The default port of an API server. */
+  public static final int API_PORT = 6443;
+
   /** The host name of the load balancer in faults of connections. */
   public static final NodeName LOAD_BALANCER = new NodeName("load-balancer");
 

@@ -19,7 +19,6 @@ import java.util.function.Function;
 /** Reads a topology file such as {@code clusters/ha.yaml}. */
 public final class TopologyFile {
 
-  private static final int API_PORT = 6443;
   private static final String ETCD = "etcd";
   private static final String DATASTORE = "datastore";
   private static final String SUBNET = "subnet";
@@ -146,7 +145,7 @@ public final class TopologyFile {
         subnet,
         pods,
         services,
-        endpoint.isEmpty() ? "" : HostPort.of(endpoint, API_PORT),
+        endpoint.isEmpty() ? "" : HostPort.of(endpoint, Topology.API_PORT),
         loadBalancer,
         machines,
         flags,

@@ -23,12 +23,15 @@ import dev.firedrill.operations.cluster.StartControlPlane;
 import dev.firedrill.operations.cluster.StopControlPlane;
 import dev.firedrill.operations.core.OperationContext;
 import dev.firedrill.operations.core.SimulatedGround;
+import dev.firedrill.operations.node.DrainOptions;
 import dev.firedrill.operations.upgrade.LoadImages;
+import dev.firedrill.operations.upgrade.Preflight;
 import dev.firedrill.operations.upgrade.UpgradeFirstControlPlane;
 import dev.firedrill.ports.Command;
 import dev.firedrill.ports.NodeShell;
 import dev.firedrill.scenario.TopologyFile;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -170,5 +173,16 @@ class CustomizedClusterTest {
     assertThat(new UpgradeFirstControlPlane(NODE, to).run(context)).contains("v1.37.3");
     assertThat(shell().run(Command.of("cat", MANIFESTS + "kube-apiserver.yaml")).stdout())
         .contains("--encryption-provider-config=");
+  }
+
+  @Test
+  void preflight_refuses_another_container_runtime() {
+    Preflight preflight = new Preflight(VERSION, VERSION, Preflight.ANY_BACKUP, DrainOptions.NONE);
+    RequiredCommand.run(shell(), Command.of("systemctl", "stop", "kubelet"));
+    Node node = client().nodes().withName("cp-1").get();
+    node.getStatus().getNodeInfo().setContainerRuntimeVersion("cri-o://1.36.1");
+    client().resource(node).updateStatus();
+    assertThatThrownBy(() -> preflight.run(context))
+        .hasMessageContaining("cri-o://1.36.1, with which Firedrill cannot load images");
   }
 }

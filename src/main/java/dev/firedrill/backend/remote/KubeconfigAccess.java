@@ -3,8 +3,10 @@ package dev.firedrill.backend.remote;
 import dev.firedrill.model.HostPort;
 import dev.firedrill.model.NodeName;
 import dev.firedrill.model.Topology;
+import dev.firedrill.ports.CommandTimedOut;
 import dev.firedrill.ports.KubernetesAccess;
 import dev.firedrill.ports.NodeShell;
+import dev.firedrill.ports.NodeUnreachable;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -19,7 +21,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +55,8 @@ public final class KubeconfigAccess implements KubernetesAccess, AutoCloseable {
   private final Deque<List<KubernetesClient>> earlier = new ArrayDeque<>();
 
   private final @Nullable KubeconfigCopy copy;
+  private final Map<NodeName, Integer> ports = new ConcurrentHashMap<>();
+  private ToIntFunction<NodeName> portOn = node -> Topology.API_PORT;
   private @Nullable Config credentials;
   private boolean refreshed;
 
@@ -62,6 +68,13 @@ public final class KubeconfigAccess implements KubernetesAccess, AutoCloseable {
    */
   public KubeconfigAccess(Topology topology, Function<NodeName, NodeShell> shells, String path) {
     this(topology, shells, path, null);
+  }
+
+  /** For an existing cluster: reads the port of each API server once, when it is needed. */
+  public KubeconfigAccess(
+      Topology topology, Function<NodeName, NodeShell> shells, ClusterFiles where) {
+    this(topology, shells, where.adminKubeconfig());
+    portOn = node -> where.apiPort().applyAsInt(shells.apply(node));
   }
 
   /**
@@ -90,7 +103,17 @@ public final class KubeconfigAccess implements KubernetesAccess, AutoCloseable {
 
   @Override
   public KubernetesClient clientOf(NodeName controlPlane) {
-    return clientAt(HostPort.https(topology.machine(controlPlane).address(), 6443));
+    String address = topology.machine(controlPlane).address();
+    try {
+      // Not computeIfAbsent: a machine that does not answer must not block the other nodes.
+      if (!ports.containsKey(controlPlane)) {
+        ports.put(controlPlane, portOn.applyAsInt(controlPlane));
+      }
+    } catch (NodeUnreachable | CommandTimedOut e) {
+      throw new KubernetesClientException(
+          "cannot read the port of the API server: " + e.getMessage(), e);
+    }
+    return clientAt(HostPort.https(address, ports.get(controlPlane)));
   }
 
   /**

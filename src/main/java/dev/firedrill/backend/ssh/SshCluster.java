@@ -65,7 +65,7 @@ public final class SshCluster implements Cluster, AutoCloseable {
     this.topology = inventory.topology();
     this.time = time;
     this.connections = Map.copyOf(connections);
-    this.kubernetes = new KubeconfigAccess(topology, this::shell, files.adminKubeconfig());
+    this.kubernetes = new KubeconfigAccess(topology, this::shell, files);
     this.etcd = new JetcdAdmin(topology, this::shell, files, this::memberEndpoint);
     this.releases =
         inventory.packaged()

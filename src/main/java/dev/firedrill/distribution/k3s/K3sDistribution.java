@@ -19,6 +19,7 @@ import dev.firedrill.distribution.ScratchApi;
 import dev.firedrill.distribution.Upgrade;
 import dev.firedrill.model.AgentPlacement;
 import dev.firedrill.model.Datastore;
+import dev.firedrill.model.Topology;
 import dev.firedrill.ports.Installation;
 import dev.firedrill.ports.NodeShell;
 import java.util.List;
@@ -56,6 +57,21 @@ public final class K3sDistribution implements Distribution {
   @Override
   public Distribution with(Datastore datastore) {
     return new K3sDistribution(flavor, flavor == Flavor.K3S && datastore == Datastore.SQLITE);
+  }
+
+  @Override
+  public void requireSupported(NodeShell server) {
+    String usual = String.valueOf(Topology.API_PORT);
+    String port = flavor.options(server).value("https-listen-port").orElse(usual);
+    if (!port.equals(usual)) {
+      throw UnexpectedContent.on(
+          server.node(),
+          "the options of " + flavor,
+          "the port " + usual,
+          "https-listen-port %s, which Firedrill does not support".formatted(port),
+          "use the tools of %s; \"firedrill rehearse\" works with this cluster too"
+              .formatted(flavor));
+    }
   }
 
   @Override

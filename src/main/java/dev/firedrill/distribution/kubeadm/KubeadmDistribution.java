@@ -1,6 +1,8 @@
 package dev.firedrill.distribution.kubeadm;
 
 import dev.firedrill.commandline.Etcd;
+import dev.firedrill.commandline.SystemdUnit;
+import dev.firedrill.commandline.UnexpectedContent;
 import dev.firedrill.distribution.AuditLog;
 import dev.firedrill.distribution.Backup;
 import dev.firedrill.distribution.BackupSchedule;
@@ -16,12 +18,18 @@ import dev.firedrill.distribution.Inventory;
 import dev.firedrill.distribution.ScratchApi;
 import dev.firedrill.distribution.Upgrade;
 import dev.firedrill.model.AgentPlacement;
+import dev.firedrill.model.Topology;
+import dev.firedrill.ports.Command;
 import dev.firedrill.ports.Installation;
 import dev.firedrill.ports.NodeShell;
+import java.nio.file.Path;
 import java.util.Map;
 
 /** Clusters created by kubeadm. */
 public final class KubeadmDistribution implements Distribution {
+
+  private static final String OTHER_TOOLS =
+      "use the tool that installed this cluster; \"firedrill rehearse\" works with it too";
 
   @Override
   public String name() {
@@ -33,6 +41,43 @@ public final class KubeadmDistribution implements Distribution {
     return Map.of(
         "damage-backup.how.no-join-token",
         "kubeadm creates a new token for each join, so backups contain none");
+  }
+
+  @Override
+  public void requireSupported(NodeShell machine) {
+    if (StaticPod.find(machine, NodeFiles.ETCD).isEmpty()
+        && !SystemdUnit.on(machine, NodeFiles.ETCD).command().isEmpty()) {
+      throw UnexpectedContent.on(
+          machine.node(),
+          "etcd",
+          "a static pod",
+          "a systemd service, which Firedrill cannot back up or upgrade",
+          OTHER_TOOLS);
+    }
+    KubeadmSettings.staticPodPath(machine)
+        .filter(folder -> !Path.of(folder).equals(Path.of(KubeadmFiles.MANIFESTS)))
+        // A link is the same folder.
+        .filter(
+            folder ->
+                !machine.run(Command.of("test", folder, "-ef", KubeadmFiles.MANIFESTS)).succeeded())
+        .ifPresent(
+            folder -> {
+              throw UnexpectedContent.on(
+                  machine.node(),
+                  "the staticPodPath of the kubelet",
+                  KubeadmFiles.MANIFESTS,
+                  folder + ", so the kubelet does not read the manifests that kubeadm writes",
+                  "make one of these folders a link to the other, or " + OTHER_TOOLS);
+            });
+  }
+
+  @Override
+  public int apiPort(NodeShell controlPlane) {
+    return StaticPod.find(controlPlane, NodeFiles.API_SERVER)
+        .flatMap(pod -> pod.flag("secure-port"))
+        .filter(port -> port.matches("\\d{1,5}"))
+        .map(Integer::valueOf)
+        .orElse(Topology.API_PORT);
   }
 
   /** The kubelet and kube-proxy are separate processes and use the control plane endpoint. */

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads what the components of a cluster were configured with. */
 final class KubeadmSettings {
@@ -90,6 +91,15 @@ final class KubeadmSettings {
           .ifPresent(text -> found.add(configuration("kubelet", place(node, file), text)));
     }
     return found;
+  }
+
+  /** The folder from which the kubelet reads static pods. A flag outranks the last file. */
+  static Optional<String> staticPodPath(NodeShell node) {
+    List<ComponentSettings> sources = kubelet(node);
+    return Stream.of("staticPodPath", "pod-manifest-path")
+        .flatMap(key -> sources.stream().map(source -> source.values().getOrDefault(key, "")))
+        .filter(folder -> !folder.isEmpty())
+        .reduce((earlier, later) -> later);
   }
 
   /** The settings in the file of this kubelet that differ from those which kubeadm writes there. */

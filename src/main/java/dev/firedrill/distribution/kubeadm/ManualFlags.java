@@ -5,11 +5,12 @@ import dev.firedrill.ports.NodeShell;
 import dev.firedrill.release.ComponentSettings;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -93,32 +94,15 @@ final class ManualFlags {
 
   /** What an upgrade of that node changes in its flags. */
   static List<ReplacedFlag> replaced(NodeShell node, StoredConfiguration stored) {
-    Map<String, Map<String, String>> kept = new HashMap<>();
-    for (ComponentSettings settings : stored.settings()) {
-      kept.put(settings.program(), settings.values());
-    }
+    Map<String, String> derived =
+        StaticPod.find(node, NodeFiles.API_SERVER)
+            .map(pod -> DerivedFlags.of(stored, pod))
+            .orElse(Map.of());
     List<ReplacedFlag> replaced = new ArrayList<>();
-    on(node)
-        .forEach(
-            (program, manual) -> {
-              Map<String, String> after = kept.getOrDefault(program, Map.of());
-              manual.forEach(
-                  (flag, value) -> {
-                    if (!value.equals(after.get(flag))) {
-                      Optional<String> usual =
-                          Optional.ofNullable(after.get(flag))
-                              .or(() -> Optional.ofNullable(DEFAULTS.get(program).get(flag)));
-                      replaced.add(
-                          new ReplacedFlag(
-                              program,
-                              flag,
-                              value,
-                              usual,
-                              flag.equals(KubeadmEncryption.FLAG),
-                              STORED));
-                    }
-                  });
-            });
+    for (ComponentSettings configured : stored.settings()) {
+      StaticPod.find(node, configured.program())
+          .ifPresent(pod -> replaced.addAll(replaced(pod, configured, stored, derived)));
+    }
     NodeFiles files = NodeFiles.on(node);
     String data = files.etcdData();
     stored
@@ -127,8 +111,42 @@ final class ManualFlags {
         .ifPresent(
             folder ->
                 replaced.add(
-                    new ReplacedFlag("etcd", "data-dir", data, Optional.of(folder), true, STORED)));
+                    new ReplacedFlag(
+                        "etcd", "data-dir", Optional.of(data), Optional.of(folder), true, STORED)));
     return replaced;
+  }
+
+  private static List<ReplacedFlag> replaced(
+      StaticPod pod,
+      ComponentSettings configured,
+      StoredConfiguration stored,
+      Map<String, String> derived) {
+    String program = configured.program();
+    Map<String, String> own = DEFAULTS.get(program);
+    Set<String> flags = new TreeSet<>(pod.flags().keySet());
+    flags.addAll(configured.values().keySet());
+    List<ReplacedFlag> replaced = new ArrayList<>();
+    for (String flag : flags) {
+      Optional<String> after = joined(stored.arguments(program, flag));
+      if (after.isEmpty() && own.containsKey(flag)) {
+        after = Optional.ofNullable(own.get(flag).isEmpty() ? derived.get(flag) : own.get(flag));
+        if (after.isEmpty()) {
+          // The value is different on each node, or in each version.
+          continue;
+        }
+      }
+      Optional<String> before = joined(pod.values(flag));
+      if (!before.equals(after)) {
+        boolean severe = flag.equals(KubeadmEncryption.FLAG) && before.isPresent();
+        replaced.add(new ReplacedFlag(program, flag, before, after, severe, STORED));
+      }
+    }
+    return replaced;
+  }
+
+  /** kubeadm sorts the values of a repeated flag in some versions. */
+  private static Optional<String> joined(List<String> values) {
+    return values.stream().sorted().reduce((first, second) -> first + " and " + second);
   }
 
   /**

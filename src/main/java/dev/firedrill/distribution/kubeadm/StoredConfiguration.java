@@ -61,8 +61,7 @@ final class StoredConfiguration {
 
   /** The Kubernetes version of a control plane node that joins; empty if it is missing. */
   Optional<Version> kubernetesVersion() {
-    String text = document.path("kubernetesVersion").asText();
-    return text.isEmpty() ? Optional.empty() : Optional.of(Version.parse(text));
+    return text("/kubernetesVersion").map(Version::parse);
   }
 
   /** Changes the Kubernetes version. */
@@ -76,6 +75,23 @@ final class StoredConfiguration {
     return document.path("etcd").has("external")
         ? Optional.empty()
         : Optional.of(document.at("/etcd/local/dataDir").asText(NodeFiles.DEFAULT_DATA));
+  }
+
+  /** The value at a JSON pointer; empty if it is missing or blank. */
+  Optional<String> text(String pointer) {
+    return Optional.of(document.at(pointer).asText()).filter(text -> !text.isBlank());
+  }
+
+  /** The values of a flag in {@code extraArgs}. Since v1beta4, a flag can have several. */
+  List<String> arguments(String program, String flag) {
+    JsonNode arguments = document.at(PROGRAMS.get(program) + "/extraArgs");
+    return arguments.has(flag)
+        ? List.of(arguments.get(flag).asText())
+        : arguments
+            .valueStream()
+            .filter(each -> each.path("name").asText().equals(flag))
+            .map(each -> each.path("value").asText())
+            .toList();
   }
 
   /** The client URLs of external etcd; empty if kubeadm manages etcd. */
@@ -97,10 +113,8 @@ final class StoredConfiguration {
 
   /** The address of the Service kube-dns, the tenth of the subnet; empty if there is no subnet. */
   Optional<String> dnsAddress() {
-    String services = document.at("/networking/serviceSubnet").asText();
-    return services.isEmpty()
-        ? Optional.empty()
-        : Optional.of(Subnet.parseStack(services).get(0).address(10));
+    return text("/networking/serviceSubnet")
+        .map(each -> Subnet.parseStack(each).get(0).address(10));
   }
 
   /** Adds an argument of the API server, or changes it. */

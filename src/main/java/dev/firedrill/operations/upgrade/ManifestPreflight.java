@@ -103,7 +103,9 @@ final class ManifestPreflight {
           false,
           "the same flags after the upgrade",
           observed,
-          "to keep the flag, write it into " + flag.configuration() + " first");
+          flag.before().isPresent()
+              ? "to keep the flag, write it into " + flag.configuration() + " first"
+              : "if you do not want the flag, remove it from " + flag.configuration() + " first");
     }
   }
 

@@ -13,6 +13,8 @@ import dev.firedrill.ports.CommandResult;
 import dev.firedrill.wait.Condition;
 import dev.firedrill.wait.WaitTimeout;
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeStatus;
+import io.fabric8.kubernetes.api.model.NodeSystemInfo;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -92,6 +94,18 @@ final class NodePreflight {
             .isPresent(),
         "Ready, not cordoned",
         NodeObjects.describe(node));
+    node.map(Node::getStatus)
+        .map(NodeStatus::getNodeInfo)
+        .map(NodeSystemInfo::getContainerRuntimeVersion)
+        .filter(runtime -> !runtime.isEmpty() && !runtime.startsWith("containerd://"))
+        .ifPresent(
+            runtime ->
+                checks.check(
+                    "container runtime",
+                    "node " + machine.name(),
+                    false,
+                    "containerd",
+                    runtime + ", with which Firedrill cannot load images or restore etcd"));
   }
 
   private void certificates(Machine machine) {

@@ -124,6 +124,7 @@ public record InventoryCluster(SshCluster cluster, Distribution distribution)
   private static InventoryCluster stored(
       ClusterInventory inventory, SshCluster cluster, Distribution distribution) {
     try {
+      requireSupported(cluster, distribution);
       Datastore found = datastore(cluster, distribution, cluster.topology().controlPlanes());
       if (found == cluster.topology().datastore()) {
         return new InventoryCluster(cluster, distribution.with(found));
@@ -201,6 +202,16 @@ public record InventoryCluster(SshCluster cluster, Distribution distribution)
     cluster.close();
   }
 
+  private static void requireSupported(SshCluster cluster, Distribution distribution) {
+    for (NodeName node : cluster.topology().controlPlaneMachines()) {
+      try {
+        distribution.requireSupported(cluster.shell(node));
+      } catch (NodeUnreachable reportedByEachCommand) {
+        // The other machines can still be read.
+      }
+    }
+  }
+
   /** Asks the first of these nodes that answers. */
   private static Datastore datastore(
       SshCluster cluster, Distribution distribution, List<NodeName> nodes) {
@@ -225,8 +236,8 @@ public record InventoryCluster(SshCluster cluster, Distribution distribution)
     List<String> lost = new ArrayList<>();
     for (NodeName node : cluster().topology().controlPlanes()) {
       NodeShell shell = cluster().shell(node);
-      upgrade
-          .replacedFlags(shell, client)
+      upgrade.replacedFlags(shell, client).stream()
+          .filter(flag -> flag.before().isPresent())
           .forEach(flag -> lost.add("on %s, the upgrade %s".formatted(node, flag)));
       upgrade
           .replacedFields(shell, client)

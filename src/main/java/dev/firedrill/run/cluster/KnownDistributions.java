@@ -48,6 +48,7 @@ final class KnownDistributions {
         node -> {
           Etcd.Credentials etcd = distribution.etcdCredentials(node);
           return List.of(etcd.ca(), etcd.certificate(), etcd.key());
-        });
+        },
+        distribution::apiPort);
   }
 }

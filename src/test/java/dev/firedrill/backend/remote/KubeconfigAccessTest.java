@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.firedrill.backend.simulated.pki.Kubeconfig;
+import dev.firedrill.model.NodeName;
 import dev.firedrill.scenario.TopologyFile;
 import dev.firedrill.testing.ScriptedShell;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.nio.file.Path;
 import java.security.KeyPair;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,19 +49,7 @@ class KubeconfigAccessTest {
   /** A run once failed because a refresh closed the client between two requests. */
   @Test
   void a_client_from_before_a_refresh_still_works() {
-    TestAuthority authority = new TestAuthority();
-    KeyPair keys = TestAuthority.ec();
-    String kubeconfig =
-        new Kubeconfig(
-                "one",
-                "https://127.0.0.1:1",
-                text(authority.certificate()),
-                "admin",
-                text(authority.issue("admin", keys)),
-                text(keys),
-                "")
-            .yaml();
-    ScriptedShell shell = new ScriptedShell().having(ADMIN, kubeconfig.getBytes(UTF_8));
+    ScriptedShell shell = withKubeconfig();
     KubeconfigAccess access =
         new KubeconfigAccess(
             TopologyFile.read(Path.of("clusters/single.yaml")), node -> shell, ADMIN);
@@ -85,5 +75,33 @@ class KubeconfigAccessTest {
 
   private static String text(Object what) {
     return new String(TestAuthority.pem(what), US_ASCII);
+  }
+
+  @Test
+  void the_port_of_an_api_server_is_read_from_its_node() {
+    ScriptedShell shell = withKubeconfig();
+    try (KubeconfigAccess access =
+        new KubeconfigAccess(
+            TopologyFile.read(Path.of("clusters/single.yaml")),
+            node -> shell,
+            new ClusterFiles(ADMIN, node -> List.of(), node -> 8443))) {
+      assertThat(access.clientOf(new NodeName("cp-1")).getMasterUrl().getPort()).isEqualTo(8443);
+    }
+  }
+
+  private static ScriptedShell withKubeconfig() {
+    TestAuthority authority = new TestAuthority();
+    KeyPair keys = TestAuthority.ec();
+    String kubeconfig =
+        new Kubeconfig(
+                "one",
+                "https://127.0.0.1:1",
+                text(authority.certificate()),
+                "admin",
+                text(authority.issue("admin", keys)),
+                text(keys),
+                "")
+            .yaml();
+    return new ScriptedShell().having(ADMIN, kubeconfig.getBytes(UTF_8));
   }
 }

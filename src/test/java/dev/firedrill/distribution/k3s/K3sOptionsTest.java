@@ -95,4 +95,13 @@ class K3sOptionsTest {
     assertThatThrownBy(() -> new K3sCertificates(Flavor.K3S).inUse(shell, NodeRole.WORKER))
         .hasMessageContaining("/data/k3s/agent");
   }
+
+  @Test
+  void another_port_is_refused() {
+    K3sDistribution k3s = new K3sDistribution();
+    k3s.requireSupported(shell);
+    file(Flavor.K3S.config(), "https-listen-port: 7443\n");
+    assertThatThrownBy(() -> k3s.requireSupported(shell))
+        .hasMessageContaining("https-listen-port 7443, which Firedrill does not support");
+  }
 }

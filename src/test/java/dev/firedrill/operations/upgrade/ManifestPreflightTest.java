@@ -85,6 +85,24 @@ class ManifestPreflightTest {
   }
 
   @Test
+  void changed_values_of_flags_that_kubeadm_calculates_are_advice() {
+    String issuer = "    - --service-account-issuer=";
+    edit("kube-apiserver", issuer, issuer + "https://oidc.example.org\n" + issuer);
+    edit("etcd", "http://127.0.0.1:2381", "http://0.0.0.0:2381");
+    configure("podSubnet: 10.244.0.0/16", "podSubnet: 10.245.0.0/16");
+    assertThat(checked())
+        .contains("and https://oidc.example.org to https://kubernetes.default.svc.cluster.local")
+        .contains("--listen-metrics-urls of etcd from http://0.0.0.0:2381 to http://127.0.0.1:2381")
+        .contains("--cluster-cidr of kube-controller-manager from 10.244.0.0/16 to 10.245.0.0/16");
+  }
+
+  @Test
+  void a_flag_that_only_the_configuration_has_is_advice() {
+    configure("scheduler: {}", "scheduler: {extraArgs: [{name: config, value: /old.yaml}]}");
+    assertThat(checked()).contains("the upgrade adds --config=/old.yaml to kube-scheduler");
+  }
+
+  @Test
   void an_upgrade_that_would_start_an_empty_etcd_is_refused() {
     cluster
         .kubernetes()
