@@ -12,7 +12,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import software.amazon.awssdk.services.eks.EksClient;
 import software.amazon.awssdk.services.eks.model.Cluster;
+import software.amazon.awssdk.services.eks.model.CreateNodegroupRequest;
 import software.amazon.awssdk.services.eks.model.EksRequest;
+import software.amazon.awssdk.services.eks.model.Nodegroup;
 import software.amazon.awssdk.services.eks.model.ResourceNotFoundException;
 
 /** Creates the parts of a cluster file that do not exist yet. It changes no existing part. */
@@ -44,10 +46,7 @@ public final class ClusterCreation {
           "node group " + group.nodegroupName(),
           group,
           eks::createNodegroup,
-          () ->
-              eks.describeNodegroup(it -> it.clusterName(name).nodegroupName(group.nodegroupName()))
-                  .nodegroup()
-                  .statusAsString());
+          () -> groupStatus(group));
     }
     for (var profile : file.fargateProfiles()) {
       add(
@@ -87,6 +86,23 @@ public final class ClusterCreation {
           "no cluster with this name, or the cluster of the file",
           "one with version %s and role %s".formatted(found.version(), found.roleArn()),
           "choose another name, or correct the file");
+    }
+    return found.statusAsString();
+  }
+
+  /** Does not compare the size, which an autoscaler changes. */
+  private String groupStatus(CreateNodegroupRequest group) {
+    Nodegroup found =
+        aws.eks()
+            .describeNodegroup(
+                it -> it.clusterName(group.clusterName()).nodegroupName(group.nodegroupName()))
+            .nodegroup();
+    if (!found.instanceTypes().equals(group.instanceTypes())) {
+      throw new OperationFailed(
+          "creating node group " + group.nodegroupName(),
+          "no node group with this name, or one with " + group.instanceTypes(),
+          "one with " + found.instanceTypes(),
+          "choose another name; EKS cannot change the instance type of a node group");
     }
     return found.statusAsString();
   }

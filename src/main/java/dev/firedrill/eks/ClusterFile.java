@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import software.amazon.awssdk.services.eks.model.AMITypes;
 import software.amazon.awssdk.services.eks.model.CreateAddonRequest;
 import software.amazon.awssdk.services.eks.model.CreateClusterRequest;
 import software.amazon.awssdk.services.eks.model.CreateFargateProfileRequest;
@@ -31,6 +32,12 @@ public record ClusterFile(
       EksValues.matching("arn:aws[a-z-]*:iam::\\d{12}:role/.+", "the ARN of an IAM role");
   private static final Function<String, String> SUBNET =
       EksValues.matching("subnet-[0-9a-f]+", "a subnet ID such as subnet-0a1b");
+  private static final Function<String, String> AMI_TYPE =
+      EksValues.oneOf(
+          AMITypes.knownValues().stream()
+              .filter(type -> type != AMITypes.CUSTOM)
+              .map(AMITypes::toString)
+              .toList());
   private static final int MOST_NODES = 450;
 
   /**
@@ -117,21 +124,39 @@ public record ClusterFile(
   }
 
   private static CreateNodegroupRequest.Builder nodeGroup(YamlMapping keys) {
-    int nodes = keys.required("nodes", EksValues.number(1, MOST_NODES), 1);
+    int nodes = keys.required("nodes", EksValues.number(0, MOST_NODES), 1);
     int min = keys.optional("min", EksValues.number(0, nodes), nodes);
-    int max = keys.optional("max", EksValues.number(nodes, MOST_NODES), nodes);
+    int leastMax = Math.max(1, nodes);
+    int max = keys.optional("max", EksValues.number(leastMax, MOST_NODES), leastMax);
+    String instance = keys.required("instance-type", String::strip, "");
     int unavailable = keys.optional("max-unavailable", EksValues.number(1, 100), 1);
     String strategy =
         keys.optional("strategy", EksValues.oneOf(List.of("default", "minimal")), "default");
     return CreateNodegroupRequest.builder()
         .nodeRole(keys.required("role", ROLE, ""))
-        .instanceTypes(keys.required("instance-type", String::strip, ""))
+        .instanceTypes(instance)
+        .amiType(keys.optional("ami-type", AMI_TYPE, amiType(instance).toString()))
         .scalingConfig(size -> size.minSize(min).desiredSize(nodes).maxSize(max))
         .updateConfig(
             update ->
                 update
                     .maxUnavailable(unavailable)
                     .updateStrategy(strategy.toUpperCase(Locale.ROOT)));
+  }
+
+  /**
+   * The Amazon Linux image with the architecture and the drivers for an instance type. The default
+   * of EKS is x86 without drivers. See "Amazon EC2 instance type naming conventions".
+   */
+  static AMITypes amiType(String instance) {
+    boolean arm = instance.matches("(a1|[a-z]+\\d+g|p6e-gb)[^.]*\\..*");
+    if (instance.matches("(p|gr?)\\d.*") && !instance.startsWith("g4ad")) {
+      return arm ? AMITypes.AL2023_ARM_64_NVIDIA : AMITypes.AL2023_X86_64_NVIDIA;
+    }
+    if (instance.matches("(inf|trn)\\d.*")) {
+      return AMITypes.AL2023_X86_64_NEURON;
+    }
+    return arm ? AMITypes.AL2023_ARM_64_STANDARD : AMITypes.AL2023_X86_64_STANDARD;
   }
 
   private static CreateFargateProfileRequest.Builder fargateProfile(YamlMapping keys) {

@@ -75,6 +75,22 @@ public record EksStep(Action action, Version to, Options options) {
     return all;
   }
 
+  /** What the operator must check because an option has switched a protection off. */
+  List<String> risks() {
+    if (action == Action.UPGRADE_ADD_ONS && options.conflicts() == ResolveConflicts.OVERWRITE) {
+      return List.of(
+          "with conflicts: overwrite, EKS reverts your changes in add-ons, for example a Corefile; use preserve, or move them into the configuration values of the add-on");
+    }
+    if (action == Action.UPGRADE_NODE_GROUPS && options.force()) {
+      return List.of(
+          "with force, EKS deletes pods although a PodDisruptionBudget protects them; check these applications");
+    }
+    return action == Action.UPGRADE_CONTROL_PLANE && options.ignoreInsights()
+        ? List.of(
+            "with ignore-insights, EKS upgrades although clients can use removed APIs; read the insights in the EKS console")
+        : List.of();
+  }
+
   @Override
   public String toString() {
     return action + " " + EksValues.text(to);

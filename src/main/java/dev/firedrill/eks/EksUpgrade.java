@@ -5,6 +5,7 @@ import dev.firedrill.history.ManagedClusterSeen;
 import dev.firedrill.history.ManagedClusterSeen.Kind;
 import dev.firedrill.history.ManagedClusterSeen.Part;
 import dev.firedrill.history.Recorder;
+import dev.firedrill.history.StepAdvice;
 import dev.firedrill.model.Version;
 import dev.firedrill.operations.core.OperationFailed;
 import dev.firedrill.wait.Condition;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import software.amazon.awssdk.services.eks.model.InvalidParameterException;
 
 /**
  * Plans and executes the steps of an upgrade. It saves no progress: each step reads from AWS what
@@ -104,12 +106,30 @@ public record EksUpgrade(EksCluster cluster) {
           new FargateRestart(cluster, part).run();
           done.add(part + " is replaced");
         } else {
-          new PartUpdates(cluster, part).update(next, step.options());
+          update(step, part, next);
           done.add(part + " has " + (kind == Kind.ADD_ON ? next : EksValues.text(next)));
         }
       }
     }
-    return done.isEmpty() ? "nothing to do" : String.join("\n", done);
+    return done.isEmpty()
+        ? "nothing to do"
+        : StepAdvice.append(String.join("\n", done), step.risks());
+  }
+
+  private void update(EksStep step, Part part, Version next) {
+    try {
+      new PartUpdates(cluster, part).update(next, step.options());
+    } catch (InvalidParameterException refused) {
+      Version server = cluster.state().controlPlane().version();
+      if (part.kind() == Kind.CONTROL_PLANE || !server.isOlderThan(step.to())) {
+        throw refused;
+      }
+      throw new OperationFailed(
+          "upgrading " + part,
+          "AWS to accept the request",
+          refused.awsErrorDetails().errorMessage(),
+          "upgrade the control plane first; it has " + EksValues.text(server));
+    }
   }
 
   /** Waits, because Kubernetes lists an old node for a short time after its update. */

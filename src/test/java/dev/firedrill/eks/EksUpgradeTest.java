@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class EksUpgradeTest {
@@ -142,5 +143,43 @@ class EksUpgradeTest {
     assertThat(cni.path(all.get(3))).isEmpty();
     assertThatThrownBy(() -> cni.path(EksValues.minor(22)))
         .hasMessageContaining("or a newer version");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "m6i.xlarge, AL2023_x86_64_STANDARD",
+    "g4ad.xlarge, AL2023_x86_64_STANDARD",
+    "c7gn.large, AL2023_ARM_64_STANDARD",
+    "g5.xlarge, AL2023_x86_64_NVIDIA",
+    "g5g.xlarge, AL2023_ARM_64_NVIDIA",
+    "inf2.xlarge, AL2023_x86_64_NEURON"
+  })
+  void the_image_fits_the_instance_type(String instance, String image) {
+    assertThat(ClusterFile.amiType(instance)).hasToString(image);
+  }
+
+  @Test
+  void a_node_group_with_another_instance_type_is_not_reported_as_created() {
+    ClusterFile file = TestCluster.SMALL;
+    var other = file.nodeGroups().get(0).copy(it -> it.instanceTypes("c6i.large"));
+    try (TestCluster cluster = new TestCluster(file, Hazards.NONE)) {
+      assertThatThrownBy(
+              () ->
+                  cluster.create(
+                      new ClusterFile("", file.cluster(), List.of(other), List.of(), List.of())))
+          .hasMessageContaining("observed one with [r6i.4xlarge]");
+    }
+  }
+
+  @Test
+  void add_ons_need_the_control_plane_first_and_an_overwrite_is_advice() {
+    Options overwrite = new Options(Options.conflicts("overwrite"), false, false);
+    try (TestCluster cluster = new TestCluster(TestCluster.SMALL, Hazards.NONE)) {
+      assertThatThrownBy(() -> cluster.run(Action.UPGRADE_ADD_ONS, TO, overwrite))
+          .hasMessageContaining("upgrade the control plane first; it has 1.36");
+      cluster.run(Action.UPGRADE_CONTROL_PLANE, TO, overwrite);
+      assertThat(cluster.run(Action.UPGRADE_ADD_ONS, TO, overwrite))
+          .contains("EKS reverts your changes");
+    }
   }
 }

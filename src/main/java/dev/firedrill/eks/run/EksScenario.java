@@ -98,6 +98,7 @@ public record EksScenario(
       do {
         steps.addAll(steps("change", EksValues.minor(++minor)));
       } while (minor < to.minor() && problems.isEmpty());
+      steps.addAll(steps("after", to));
       EksRunbook runbook =
           new EksRunbook(
               keys.required("name", EksValues::name, ""),

@@ -127,7 +127,6 @@ final class EksService {
     String version = cluster().version();
     json.put("clusterName", cluster().name());
     if (type == Type.ADD_ON) {
-      requireOffered(name, VersionCatalog.ADD_ONS);
       List<String> offered = VersionCatalog.offered(name, version);
       json.put(
           "addonVersion",

@@ -9,14 +9,10 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * The versions that the simulated service offers. The versions of add-ons and the dates are
- * invented.
+ * The versions that the simulated service offers, for add-ons with any name. The versions of
+ * add-ons and the dates are invented.
  */
 public final class VersionCatalog {
-  /** The add-ons that can be installed. */
-  public static final List<String> ADD_ONS =
-      List.of("vpc-cni", "coredns", "kube-proxy", "aws-ebs-csi-driver");
-
   private VersionCatalog() {}
 
   /** All minor versions that Firedrill knows, in the form {@code 1.37}. */
@@ -42,7 +38,7 @@ public final class VersionCatalog {
 
   /** The compatible versions, the newest first. That is also the default. */
   static List<String> offered(String addOn, String kubernetes) {
-    if (!ADD_ONS.contains(addOn) || !minors().contains(kubernetes)) {
+    if (!minors().contains(kubernetes)) {
       return List.of();
     }
     int newest =

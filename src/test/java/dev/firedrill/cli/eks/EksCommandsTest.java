@@ -70,7 +70,7 @@ class EksCommandsTest {
   void invalid_input_gets_all_its_problems_and_starts_nothing() throws IOException {
     Files.writeString(
         folder.resolve("own.yaml"),
-        "{name: own, region: x, version: new, subnets: [subnet-1], node-groups: {a: {nodes: 0}}}");
+        "{name: own, region: x, version: new, subnets: [subnet-1], node-groups: {a: {nodes: 451}}}");
     Path file =
         Files.writeString(
             folder.resolve("s.yaml"),
