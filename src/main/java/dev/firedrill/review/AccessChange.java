@@ -119,8 +119,10 @@ public final class AccessChange {
     }
     List<Permission> used = refused(was, now);
     String loss = now + " can no longer " + text(lost);
+    String account = now.equals(was) ? "" : "run its pods as %s again, or ".formatted(was);
     if (!used.isEmpty()) {
-      review.add(BLOCKER, workload.title(), now + " " + logged(used), AccessAudit.TOPIC, KEEP);
+      review.add(
+          BLOCKER, workload.title(), now + " " + logged(used), AccessAudit.TOPIC, account + KEEP);
     } else if (!requests.of(was).isEmpty()) {
       review.add(
           NOTE,
@@ -134,7 +136,7 @@ public final class AccessChange {
           workload.title(),
           loss + "; it has no role left",
           AccessAudit.TOPIC,
-          "bind a role to this account, unless the pods do not use the API");
+          account + "bind a role to this account, unless the pods do not use the API");
     } else {
       review.add(
           WARNING,

@@ -1,21 +1,28 @@
 package dev.firedrill.review;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Finds the connections that the objects of a cluster ask for. Addresses inside images and Secrets
  * stay unknown.
  */
 final class NeededConnections {
-  /** A peer must reach one of these ports of another one. */
-  record Need(Peer from, Peer to, List<Peer.Port> ports, String reason) {}
+  /**
+   * A peer must reach one of these ports of another one.
+   *
+   * @param otherwise what to do if the connection is not needed, after a semicolon; can be empty
+   */
+  record Need(Peer from, Peer to, List<Peer.Port> ports, String reason, String otherwise) {
+    Need(Peer from, Peer to, List<Peer.Port> ports, String reason) {
+      this(from, to, ports, reason, "");
+    }
+  }
 
   /** The annotation of a workload with the names of Services that it never calls. */
   private static final String UNUSED = "firedrill.dev/does-not-call";
@@ -40,15 +47,16 @@ final class NeededConnections {
     Peer api = connections.peer(Peer.API);
     for (PodOwner workload : workloads) {
       Peer from = connections.peer(workload.title());
-      String settings = settings(workload);
+      Map<String, String> settings = PodSettings.of(workload, objects);
       objects
           .of("Service")
           .filter(
               service ->
-                  settings.contains(service.name())
-                      && mayCall(workload, service)
+                  mayCall(workload, service)
                       && (workload.object().is("StatefulSet") || !Peer.isBehind(workload, service)))
-          .forEach(service -> mentioned(workload, settings, service));
+          .forEach(
+              service ->
+                  settings.forEach((source, text) -> mentioned(workload, source, text, service)));
       if (workload.hasToken(objects) && !grants.own(workload.subject()).isEmpty()) {
         found.add(new Need(from, api, api.ports(), "its service account has a role"));
       }
@@ -108,7 +116,7 @@ final class NeededConnections {
         controllers.stream()
             .filter(
                 each ->
-                    settings(each)
+                    String.join("\n", PodSettings.of(each, objects).values())
                         .matches("(?is).*ingress.?class=%s(\\s.*)?".formatted(Pattern.quote(name))))
             .toList();
     for (JsonNode backend : ingress.spec().findValues("service")) {
@@ -153,7 +161,10 @@ final class NeededConnections {
    * A name alone can mean anything. It counts with a port, a namespace, in a URL, or in a setting
    * for a host.
    */
-  private void mentioned(PodOwner workload, String settings, ApiObject service) {
+  private void mentioned(PodOwner workload, String source, String settings, ApiObject service) {
+    if (!settings.contains(service.name())) {
+      return;
+    }
     Matcher address =
         Pattern.compile(
                 "(//|@|-\\d+\\.|(?i:host|hostname|addr|address|server|url|endpoint)s?\"?[=: ]+\"?|(?<![\\w./-]))%s(\\.%s(?:\\.svc[\\w.]*)?)?(?::(\\d+))?(?![\\w.-])"
@@ -174,16 +185,22 @@ final class NeededConnections {
             connections.peer(workload.title()),
             service,
             port,
-            "its configuration names " + service.title());
+            source + " names " + service.title(),
+            "; if it never calls this Service, give it the annotation %s: %s"
+                .formatted(UNUSED, service.name()));
       }
     }
   }
 
   private void add(Peer from, ApiObject service, String port, String reason) {
+    add(from, service, port, reason, "");
+  }
+
+  private void add(Peer from, ApiObject service, String port, String reason, String otherwise) {
     workloads.stream()
         .filter(each -> Peer.isBehind(each, service))
         .map(each -> connections.peer(each.title()))
-        .map(to -> new Need(from, to, ports(to, service, port), reason))
+        .map(to -> new Need(from, to, ports(to, service, port), reason, otherwise))
         .filter(need -> !need.ports().isEmpty())
         .forEach(found::add);
   }
@@ -202,35 +219,5 @@ final class NeededConnections {
                             own.serves(each)
                                 && (port.isEmpty() || each.path("port").asText().equals(port))))
         .toList();
-  }
-
-  /** Arguments, variables and ConfigMaps as one text. */
-  private String settings(PodOwner workload) {
-    List<String> lines = new ArrayList<>();
-    for (JsonNode container : workload.containers()) {
-      List.of("command", "args")
-          .forEach(list -> lines.add(String.join(" ", ObjectSet.texts(container.path(list)))));
-      for (JsonNode variable : container.path("env")) {
-        JsonNode source = variable.at("/valueFrom/configMapKeyRef");
-        lines.add(
-            variable.path("name").asText()
-                + "="
-                + variable
-                    .path("value")
-                    .asText(data(workload, source).path(source.path("key").asText()).asText()));
-      }
-    }
-    Stream.of("configMap", "configMapRef")
-        .flatMap(field -> workload.pod().findValues(field).stream())
-        .flatMap(source -> data(workload, source).propertyStream())
-        .forEach(each -> lines.add(each.getKey() + "=" + each.getValue().asText()));
-    return String.join("\n", lines).replaceAll("\\$\\(\\w*NAMESPACE\\)", workload.namespace());
-  }
-
-  private JsonNode data(PodOwner workload, JsonNode source) {
-    return objects
-        .find("ConfigMap", workload.namespace(), source.path("name").asText())
-        .map(map -> map.json().path("data"))
-        .orElse(MissingNode.getInstance());
   }
 }

@@ -225,9 +225,12 @@ public final class NetworkReview {
             .formatted(
                 need.to().name(), port, need.reason(), now.refusal(need.from(), need.to(), port)),
         TOPIC,
-        "allow port %s of %s; a policy needs the port of the %s, not that of the Service"
+        "allow port %s of %s, which is the port of the %s and can differ from that of the Service%s"
             .formatted(
-                port, need.to().name(), need.to().namespace().isEmpty() ? "machine" : "pod"));
+                port,
+                need.to().name(),
+                need.to().namespace().isEmpty() ? "machine" : "pod",
+                need.otherwise()));
   }
 
   /** A pod that may open no connection at all needs no names. */

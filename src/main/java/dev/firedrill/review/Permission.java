@@ -61,7 +61,9 @@ public record Permission(
   String target() {
     return ((group + resource).equals("**")
             ? "all resources (*)"
-            : group.isEmpty() ? resource : resource.replaceFirst("(?=/)|$", "." + group))
+            : resource.equals("/*")
+                ? "all URLs (*)"
+                : group.isEmpty() ? resource : resource.replaceFirst("(?=/)|$", "." + group))
         + (name.isEmpty() ? "" : " " + name)
         + (namespace.isEmpty() ? "" : " in " + namespace);
   }
@@ -78,7 +80,7 @@ public record Permission(
         .stream()
         .map(
             each ->
-                (each.getValue().equals("*") ? "do everything with" : each.getValue())
+                (each.getValue().equals("*") ? "use every verb on" : each.getValue())
                     + " "
                     + each.getKey())
         .toList();

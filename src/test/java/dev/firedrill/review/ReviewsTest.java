@@ -158,6 +158,36 @@ class ReviewsTest {
         .hasSize(blockers);
   }
 
+  /** From Argo CD: all components mount one ConfigMap, and each sees only some of its keys. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "[] | '' | 1",
+        "[{key: server, path: a}] | a | 1",
+        "[{key: profile, path: a}] | '' | 0",
+        "[] | profile | 0"
+      })
+  void only_keys_that_a_pod_can_read_name_a_connection(String items, String subPath, int blockers)
+      throws IOException {
+    assertThat(
+            refused(
+                """
+     --- {kind: ConfigMap, metadata: {name: all, namespace: shop}, data: {server: "backend:80", profile: "on"}}
+     ---
+     kind: Job
+     metadata: {name: repo, namespace: shop}
+     spec:
+       template:
+         spec:
+           containers: [{volumeMounts: [{name: v, subPath: "%s"}]}]
+           volumes: [{name: v, configMap: {name: all, items: %s}}]
+     """
+                    .formatted(subPath, items)))
+        .hasSize(blockers)
+        .allMatch(each -> each.contains("the key server of its ConfigMap all names Service"));
+  }
+
   @Test
   void an_ingress_controller_needs_the_pods_of_its_routes() throws IOException {
     assertThat(

@@ -170,7 +170,7 @@ record SuitePage(Suite suite, List<Scenario> scenarios, History history) {
                             .map(key -> " " + step.written().get(key))
                             .collect(Collectors.joining()),
                     end(step)
-                        .map(end -> (end.succeeded() ? "" : "FAILED: ") + end.detail())
+                        .map(end -> (end.succeeded() ? "As expected: " : "FAILED: ") + end.detail())
                         .orElse("not run")));
     pairs(page, "Check", "Result", rows);
   }
