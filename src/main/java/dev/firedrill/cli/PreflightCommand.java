@@ -65,6 +65,10 @@ final class PreflightCommand implements Callable<Integer> {
       OperationResult result = preflight(operated, version, within);
       if (result.done()) {
         operated.requireAllNodes();
+        if (!operated.revertedSettings().isEmpty()) {
+          output.progress(
+              "warning: the upgrade would revert flags, volumes or roles. It starts only after you follow that advice, or with --revert-settings");
+        }
       }
       return output.end(result);
     }

@@ -5,11 +5,17 @@ import dev.firedrill.ports.Command;
 import dev.firedrill.ports.CommandResult;
 import dev.firedrill.ports.NodeShell;
 import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The metrics of kube-proxy, which it serves on the loopback address of its node. */
 public final class KubeProxy {
 
   private static final int PORT = 10249;
+
+  /** Accepts only the characters of an address, because the address goes into a shell. */
+  private static final Pattern BIND_ADDRESS =
+      Pattern.compile("(?m)^metricsBindAddress: *[\"']?([\\p{XDigit}.:\\[\\]]*)[\"']?\\s*(#.*)?$");
 
   /**
    * Counts the changes of EndpointSlices that kube-proxy received from the API: {@code
@@ -17,24 +23,28 @@ public final class KubeProxy {
    */
   public static final String ENDPOINT_CHANGES = "kubeproxy_sync_proxy_rules_endpoint_changes_total";
 
-  /** Prints only this counter, on a node with an IPv4 address. */
-  public static final Command COUNT = countAt(metrics(""));
-
-  private static final Command COUNT_IPV6 = countAt(metrics("::"));
+  /** Prints only this counter, on a node with an IPv4 address and the default configuration. */
+  public static final Command COUNT = count(metrics("", ""));
 
   private KubeProxy() {}
 
-  /** The default metrics address on a node with that address. */
-  public static String metrics(String node) {
-    return HostPort.of(HostPort.loopback(node), PORT);
+  /**
+   * The host and port of the metrics on a node with that address.
+   *
+   * @param configuration the KubeProxyConfiguration in YAML; empty for the defaults
+   */
+  public static String metrics(String node, String configuration) {
+    Matcher bound = BIND_ADDRESS.matcher(configuration);
+    String address = bound.find() ? bound.group(1) : "";
+    boolean hasPort = address.matches("([^:]*|\\[.*]):\\d+");
+    String host = hasPort ? HostPort.host(address) : HostPort.plain(address);
+    return HostPort.of(
+        host.matches("|0\\.0\\.0\\.0|::") ? HostPort.loopback(node) : host,
+        hasPort ? HostPort.port(address) : PORT);
   }
 
-  /** Prints only {@link #ENDPOINT_CHANGES}, on a node with that address. */
-  public static Command count(String node) {
-    return metrics(node).startsWith("[") ? COUNT_IPV6 : COUNT;
-  }
-
-  private static Command countAt(String metrics) {
+  /** Prints only {@link #ENDPOINT_CHANGES} of the {@link #metrics} at that host and port. */
+  public static Command count(String metrics) {
     return Command.of(
         "sh",
         "-c",

@@ -101,4 +101,9 @@ public final class RequiredCommand {
     run(shell, makeFolder(path.substring(0, path.lastIndexOf('/') + 1)));
     shell.write(path, content, "0600");
   }
+
+  /** True if the path is a regular file, or a link to one. */
+  public static boolean isFile(NodeShell node, String path) {
+    return node.run(Command.of("test", "-f", path)).succeeded();
+  }
 }

@@ -17,6 +17,8 @@ public final class AccessChange {
   public static final String UNKNOWN = "access, without an audit log of this account";
 
   private static final String KEEP = "keep these permissions in one of its roles";
+  private static final String FIND_OUT =
+      "find out whether it needs them: rehearse the change with --audit-log";
   private final ObjectSet before;
   private final ObjectSet after;
   private final Grants old;
@@ -66,16 +68,20 @@ public final class AccessChange {
             String.join(", ", Permission.summary(gained)));
       }
       AccessAudit.risks(subject, gained, "may now also ", review);
-      if (!lost.isEmpty() && old.isSystem(subject)) {
+      List<Permission> essential =
+          lost.stream().filter(each -> old.isEssential(subject, each)).toList();
+      if (!essential.isEmpty()) {
         review.add(
             BLOCKER,
             subject.toString(),
-            "this part of Kubernetes can no longer " + text(lost),
+            "this part of Kubernetes can no longer " + text(essential),
             AccessAudit.TOPIC,
             KEEP);
+      } else if (!lost.isEmpty() && old.isSystem(subject) && requests.of(subject).isEmpty()) {
+        review.add(WARNING, subject.toString(), "can no longer " + text(lost), UNKNOWN, FIND_OUT);
       } else if (!lost.isEmpty()
           && workloads.stream().noneMatch(each -> each.subject().equals(subject))) {
-        List<Permission> used = refused(subject, subject);
+        List<Permission> used = refused(requests.of(subject), subject, subject);
         review.add(
             used.isEmpty() ? NOTE : BLOCKER,
             subject.toString(),
@@ -85,7 +91,8 @@ public final class AccessChange {
       }
     }
     for (PodOwner was : workloads) {
-      successor(was).ifPresent(now -> workload(was.subject(), now, review));
+      successor(was)
+          .ifPresent(now -> workload(was.subject(), requests.of(was, workloads), now, review));
     }
     Review known = new Review();
     Review found = new Review();
@@ -96,10 +103,10 @@ public final class AccessChange {
         .forEach(review.findings()::add);
   }
 
-  private void workload(Subject was, PodOwner workload, Review review) {
+  private void workload(Subject was, Set<Permission> logged, PodOwner workload, Review review) {
     Subject now = workload.subject();
     if (!workload.hasToken(after)) {
-      if (!old.own(was).isEmpty() || !requests.of(was).isEmpty()) {
+      if (!old.own(was).isEmpty() || !logged.isEmpty()) {
         review.add(
             BLOCKER,
             workload.title(),
@@ -117,13 +124,13 @@ public final class AccessChange {
     if (lost.isEmpty()) {
       return;
     }
-    List<Permission> used = refused(was, now);
+    List<Permission> used = refused(logged, was, now);
     String loss = now + " can no longer " + text(lost);
     String account = now.equals(was) ? "" : "run its pods as %s again, or ".formatted(was);
     if (!used.isEmpty()) {
       review.add(
           BLOCKER, workload.title(), now + " " + logged(used), AccessAudit.TOPIC, account + KEEP);
-    } else if (!requests.of(was).isEmpty()) {
+    } else if (!logged.isEmpty()) {
       review.add(
           NOTE,
           workload.title(),
@@ -138,17 +145,12 @@ public final class AccessChange {
           AccessAudit.TOPIC,
           account + "bind a role to this account, unless the pods do not use the API");
     } else {
-      review.add(
-          WARNING,
-          workload.title(),
-          loss,
-          UNKNOWN,
-          "find out whether it needs them: rehearse the change with --audit-log");
+      review.add(WARNING, workload.title(), loss, UNKNOWN, FIND_OUT);
     }
   }
 
-  private List<Permission> refused(Subject was, Subject now) {
-    return requests.of(was).stream()
+  private List<Permission> refused(Set<Permission> logged, Subject was, Subject now) {
+    return logged.stream()
         .filter(each -> old.allows(was, each) && !allowed.test(now, each))
         .toList();
   }

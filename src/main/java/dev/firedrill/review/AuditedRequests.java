@@ -6,13 +6,24 @@ import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/** The permitted requests in an audit log, by user. */
-public record AuditedRequests(Map<String, Set<Permission>> byUser) {
+/** The permitted requests in an audit log. */
+public record AuditedRequests(Map<Client, Set<Permission>> byClient) {
+  /**
+   * The sender of a request.
+   *
+   * @param pod the pod of a service account token; empty if the log does not name one
+   */
+  public record Client(String user, String pod) {}
+
   /** No audit log. */
   public static final AuditedRequests NONE = new AuditedRequests(Map.of());
 
@@ -22,7 +33,7 @@ public record AuditedRequests(Map<String, Set<Permission>> byUser) {
    * @throws IOException if the file is not readable, or has no such event
    */
   public static AuditedRequests read(Path file) throws IOException {
-    Map<String, Set<Permission>> found = new HashMap<>();
+    Map<Client, Set<Permission>> found = new LinkedHashMap<>();
     try (MappingIterator<JsonNode> events =
         new ObjectMapper().readerFor(JsonNode.class).readValues(file.toFile())) {
       while (events.hasNextValue()) {
@@ -30,7 +41,13 @@ public record AuditedRequests(Map<String, Set<Permission>> byUser) {
         if (event.has("verb") && event.at("/responseStatus/code").asInt() != 403) {
           String user =
               event.at("/impersonatedUser/username").asText(event.at("/user/username").asText());
-          found.computeIfAbsent(user, any -> new LinkedHashSet<>()).add(request(event));
+          String pod =
+              event.has("impersonatedUser")
+                  ? ""
+                  : event.at("/user/extra/authentication.kubernetes.io~1pod-name/0").asText();
+          found
+              .computeIfAbsent(new Client(user, pod), any -> new LinkedHashSet<>())
+              .add(request(event));
         }
       }
     } catch (JsonProcessingException e) {
@@ -57,6 +74,28 @@ public record AuditedRequests(Map<String, Set<Permission>> byUser) {
   }
 
   Set<Permission> of(Subject subject) {
-    return byUser.getOrDefault(subject.name(), Set.of());
+    return of(subject, pod -> true);
+  }
+
+  /** The requests of its account, without those of the pods of other workloads. */
+  Set<Permission> of(PodOwner workload, List<PodOwner> all) {
+    return of(
+        workload.subject(),
+        pod ->
+            all.stream()
+                .filter(each -> each.subject().equals(workload.subject()))
+                .map(each -> each.object().name())
+                .filter(name -> (pod + "-").startsWith(name + "-"))
+                .max(Comparator.comparing(String::length))
+                .map(workload.object().name()::equals)
+                .orElse(true));
+  }
+
+  private Set<Permission> of(Subject subject, Predicate<String> pod) {
+    return byClient.entrySet().stream()
+        .filter(
+            each -> each.getKey().user().equals(subject.name()) && pod.test(each.getKey().pod()))
+        .flatMap(each -> each.getValue().stream())
+        .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 }

@@ -2,6 +2,7 @@ package dev.firedrill.review;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
 final class Grants {
   private final Map<Subject, Set<Permission>> direct =
       new TreeMap<>(Comparator.comparing(Subject::toString));
-  private final Set<Subject> builtIn = new HashSet<>();
+  private final Map<Subject, Set<Permission>> builtIn = new HashMap<>();
   private final Set<Subject> custom = new HashSet<>();
 
   Grants(ObjectSet objects) {
@@ -28,7 +29,11 @@ final class Grants {
       for (JsonNode each : binding.json().path("subjects")) {
         Subject subject = Subject.of(each, binding);
         direct.computeIfAbsent(subject, any -> new LinkedHashSet<>()).addAll(given);
-        (isBuiltIn(binding) ? builtIn : custom).add(subject);
+        if (isBuiltIn(binding)) {
+          builtIn.computeIfAbsent(subject, any -> new HashSet<>()).addAll(given);
+        } else {
+          custom.add(subject);
+        }
       }
     }
   }
@@ -65,8 +70,14 @@ final class Grants {
   boolean isSystem(Subject subject) {
     return subject.group()
         ? subject.name().matches("system:(nodes|bootstrappers.*)")
-        : builtIn.contains(subject)
+        : builtIn.containsKey(subject)
             || subject.name().matches("system:serviceaccount:kube-system:(coredns|kube-proxy)");
+  }
+
+  /** True if Kubernetes or its installer gave the permission to a part of Kubernetes. */
+  boolean isEssential(Subject subject, Permission permission) {
+    return isSystem(subject)
+        && (subject.group() || builtIn.getOrDefault(subject, own(subject)).contains(permission));
   }
 
   /** True if it has a binding that the API server did not create. */

@@ -167,7 +167,7 @@ final class NeededConnections {
     }
     Matcher address =
         Pattern.compile(
-                "(//|@|-\\d+\\.|(?i:host|hostname|addr|address|server|url|endpoint)s?\"?[=: ]+\"?|(?<![\\w./-]))%s(\\.%s(?:\\.svc[\\w.]*)?)?(?::(\\d+))?(?![\\w.-])"
+                "(//|@|-\\d+\\.|(?<!\\S)-[hH] *|(?i:host|hostname|addr|address|server|url|endpoint)s?\"?[=: ]+\"?|(?<![\\w./-]))%s(\\.%s(?:\\.svc[\\w.]*)?)?(?::(\\d+))?(?![\\w.-])(?= +(\\d+)\\b|)"
                     .formatted(Pattern.quote(service.name()), Pattern.quote(service.namespace())))
 
             // A list with several names of one Service is for a certificate.
@@ -178,6 +178,10 @@ final class NeededConnections {
                     ""));
     while (address.find()) {
       String port = Objects.requireNonNullElse(address.group(3), "");
+      if ((address.group(1) + port).isEmpty() && address.group(2) == null) {
+        // As in "nc -z redis 6379". It counts only if the Service has this port.
+        port = Objects.requireNonNullElse(address.group(4), "");
+      }
       if (address.group(2) != null
           || service.namespace().equals(workload.namespace())
               && !(address.group(1) + port).isEmpty()) {

@@ -38,4 +38,19 @@ class KubeProxyTest {
   private static OptionalLong read(int exitCode, String stdout) {
     return KubeProxy.endpointChanges(new CommandResult(exitCode, stdout, "", Duration.ZERO));
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "\"\" | 127.0.0.1:10249",
+        "0.0.0.0 | 127.0.0.1:10249",
+        "0.0.0.0:10349 | 127.0.0.1:10349",
+        "\"[::1]:9000\" | [::1]:9000",
+        "$(reboot) | 127.0.0.1:10249"
+      })
+  void the_address_of_the_metrics_is_that_of_the_configuration(String bound, String metrics) {
+    assertThat(KubeProxy.metrics("10.0.0.1", "metricsBindAddress: " + bound + "\nmode: ipvs\n"))
+        .isEqualTo(metrics);
+  }
 }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -73,7 +74,7 @@ class ReviewsTest {
             ? AuditedRequests.NONE
             : new AuditedRequests(
                 Map.of(
-                    "system:serviceaccount:shop:deployer",
+                    new AuditedRequests.Client("system:serviceaccount:shop:deployer", ""),
                     Set.of(Permission.of("get", used, "shop"))));
     new AccessChange(
             before,
@@ -117,6 +118,54 @@ class ReviewsTest {
         .contains("APIService metrics calls it");
   }
 
+  /** From KEDA: several Deployments share one account. */
+  @Test
+  void a_request_counts_for_the_workload_of_its_pod(@TempDir Path folder) throws IOException {
+    ObjectSet before =
+        new ObjectSet(
+            objects(
+                "shop",
+                "      containers:",
+                "      serviceAccountName: deployer\n      containers:"));
+    String event =
+        """
+        {"verb": "get", "objectRef": {"resource": "%s", "namespace": "shop"}, "user": {
+          "username": "system:serviceaccount:shop:deployer",
+          "extra": {"authentication.kubernetes.io/pod-name": ["%s-7c8d6b5f94-q4w9z"]}}}
+        """;
+    Path log =
+        Files.writeString(
+            folder.resolve("log"),
+            event.formatted("secrets", "backend") + event.formatted("configmaps", "frontend"));
+    new AccessChange(
+            before,
+            before.after(new ObjectChange(objects("deployer", "", ""), List.of())),
+            AuditedRequests.read(log),
+            Optional.empty())
+        .addTo(review);
+    assertThat(review.sentences(Severity.BLOCKER)).singleElement().asString().contains("backend");
+  }
+
+  /** From KEDA: it gives the autoscaler of Kubernetes a role with a wildcard. */
+  @ParameterizedTest
+  @CsvSource({"kubernetes.io/bootstrapping, BLOCKER", "app, WARNING"})
+  void a_controller_needs_only_its_default_roles_for_certain(String label, Severity severity)
+      throws IOException {
+    String binding =
+        "--- {kind: ClusterRoleBinding, metadata: {name: %s, labels: {%s: a}}, roleRef: {kind: ClusterRole, name: %1$s}, subjects: [{kind: User, name: hpa}]}%n";
+    String role =
+        "--- {kind: ClusterRole, metadata: {name: metrics}, rules: [{apiGroups: [m], resources: [r], verbs: ['%s']}]}%n";
+    ObjectSet before =
+        new ObjectSet(
+            parse(
+                binding.formatted("default", "kubernetes.io/bootstrapping")
+                    + binding.formatted("metrics", label)
+                    + role.formatted("*")));
+    ObjectSet after = before.after(new ObjectChange(parse(role.formatted("list")), List.of()));
+    new AccessChange(before, after, AuditedRequests.NONE, Optional.empty()).addTo(review);
+    assertThat(review.findings()).extracting(Finding::severity).containsExactly(severity);
+  }
+
   @Test
   void a_moved_workload_needs_its_roles() {
     ObjectSet before =
@@ -143,6 +192,9 @@ class ReviewsTest {
       value = {
         "--host=backend,backend.shop.svc | none | 0",
         "--host=backend | none | 1",
+        "redis-cli -h backend ping | none | 1",
+        "nc -z backend 80 | none | 1",
+        "scale backend 3 | none | 0",
         "--host=backend | backend | 0"
       })
   void a_name_is_not_always_a_connection(String argument, String unused, int blockers)

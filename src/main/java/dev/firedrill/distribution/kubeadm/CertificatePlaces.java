@@ -140,7 +140,7 @@ record CertificatePlaces(NodeFiles files) {
   List<CertificatePlace> additional(NodeShell node) {
     return SavedSettings.PROGRAMS.stream()
         .flatMap(program -> StaticPod.find(node, program).stream())
-        .flatMap(ManualFlags::files)
+        .flatMap(NamedFiles::of)
         .distinct()
         .filter(file -> !file.matches(".*\\.(ya?ml|json|conf|key|csv)"))
         .map(

@@ -218,7 +218,7 @@ final class KubeadmBootstrap implements Bootstrap {
   public List<String> namedFiles(NodeShell controlPlane) {
     return SavedSettings.PROGRAMS.stream()
         .flatMap(program -> StaticPod.find(controlPlane, program).stream())
-        .flatMap(ManualFlags::files)
+        .flatMap(NamedFiles::of)
         .toList();
   }
 

@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The flags in the manifests of a control plane node that kubeadm does not write by itself. They
@@ -125,6 +124,12 @@ final class ManualFlags {
     Map<String, String> own = DEFAULTS.get(program);
     Set<String> flags = new TreeSet<>(pod.flags().keySet());
     flags.addAll(configured.values().keySet());
+    // The flags of etcd depend on its version, and a configuration file replaces the mode.
+    own.keySet().stream()
+        .filter(flag -> !own.get(flag).isEmpty() && !program.equals(NodeFiles.ETCD))
+        .filter(
+            flag -> !flag.equals("authorization-mode") || !flags.contains("authorization-config"))
+        .forEach(flags::add);
     List<ReplacedFlag> replaced = new ArrayList<>();
     for (String flag : flags) {
       Optional<String> after = joined(stored.arguments(program, flag));
@@ -135,7 +140,9 @@ final class ManualFlags {
           continue;
         }
       }
-      Optional<String> before = joined(pod.values(flag));
+      boolean isDefault = !configured.values().containsKey(flag);
+      Optional<String> before =
+          joined(pod.values(flag)).or(() -> Optional.of("unset").filter(any -> isDefault));
       if (!before.equals(after)) {
         boolean severe = flag.equals(KubeadmEncryption.FLAG) && before.isPresent();
         replaced.add(new ReplacedFlag(program, flag, before, after, severe, STORED));
@@ -147,20 +154,6 @@ final class ManualFlags {
   /** kubeadm sorts the values of a repeated flag in some versions. */
   private static Optional<String> joined(List<String> values) {
     return values.stream().sorted().reduce((first, second) -> first + " and " + second);
-  }
-
-  /**
-   * The files on the node that such flags read, for example the audit policy and the encryption
-   * configuration.
-   */
-  static Stream<String> files(StaticPod pod) {
-    return of(pod).keySet().stream()
-        .filter(flag -> flag.matches(".*(file|config|-key|-certificate|-authority)"))
-        .flatMap(flag -> pod.values(flag).stream())
-        .flatMap(value -> Stream.of(value.split("[,:]")))
-        .filter(path -> path.startsWith("/"))
-        .map(pod::onNode)
-        .distinct();
   }
 
   /** The flags of a manifest, without kubeadm's own. */

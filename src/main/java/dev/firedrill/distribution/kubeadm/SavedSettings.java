@@ -5,6 +5,7 @@ import dev.firedrill.model.Machine;
 import dev.firedrill.ports.NodeShell;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,9 +28,11 @@ record SavedSettings(Map<String, byte[]> files, Machine machine) {
   /** Writes the files that the flags name. */
   void writeFiles(NodeShell node) {
     pods()
-        .flatMap(ManualFlags::files)
-        .filter(files::containsKey)
-        .forEach(path -> RequiredCommand.writePrivate(node, path, files.get(path)));
+        .map(pod -> NamedFiles.read(pod, path -> Optional.ofNullable(files.get(path))))
+        .forEach(
+            named ->
+                named.forEach(
+                    (path, content) -> RequiredCommand.writePrivate(node, path, content)));
   }
 
   /** Adds the settings to the documents for {@code kubeadm init}. */

@@ -31,6 +31,9 @@ record StaticPod(String file, Pod pod) {
   private static final List<String> FOLDERS =
       List.of(KubeadmFiles.MANIFESTS, KubeadmFiles.STOPPED, KubeadmFiles.SUSPENDED);
 
+  private static final String COMPONENTS =
+      "(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)";
+
   private static final String LOCAL = "https://127.0.0.1:2379";
 
   /** The manifest of the component on that node; empty if the node has none. */
@@ -184,22 +187,25 @@ record StaticPod(String file, Pod pod) {
     return pod.getSpec().getVolumes().stream();
   }
 
-  /**
-   * Other files with a pod of the control plane. The kubelet reads every file whose name does not
-   * start with a dot.
-   */
+  /** Other files with a pod of the control plane. */
   static List<String> copiesOn(NodeShell node) {
-    String components = "(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)";
-    Pattern named = Pattern.compile("(?m)^\\s*\"?component\"?: \"?" + components + "\"?,?$");
+    Pattern named = Pattern.compile("(?m)^\\s*\"?component\"?: \"?" + COMPONENTS + "\"?,?$");
+    return othersOn(node).stream()
+        .filter(file -> named.matcher(new String(node.read(file), StandardCharsets.UTF_8)).find())
+        .toList();
+  }
+
+  /**
+   * The manifests that kubeadm did not write, for example that of kube-vip. The kubelet reads every
+   * file whose name does not start with a dot.
+   */
+  static List<String> othersOn(NodeShell node) {
     return node.run(Command.of("ls", KubeadmFiles.MANIFESTS))
         .stdout()
         .lines()
-        .filter(name -> !name.matches(components + "\\.yaml|\\..*"))
+        .filter(name -> !name.matches(COMPONENTS + "\\.yaml|\\..*"))
         .map(name -> KubeadmFiles.MANIFESTS + "/" + name)
-        .filter(
-            file ->
-                node.run(Command.of("test", "-f", file)).succeeded()
-                    && named.matcher(new String(node.read(file), StandardCharsets.UTF_8)).find())
+        .filter(file -> RequiredCommand.isFile(node, file))
         .toList();
   }
 }

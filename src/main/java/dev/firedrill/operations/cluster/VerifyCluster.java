@@ -38,7 +38,7 @@ public record VerifyCluster(Version to, Version kubelets, Version workers) imple
 
   @Override
   public List<String> changes() {
-    return List.of("a temporary pod tests the cluster DNS");
+    return List.of("only in a rehearsal, a temporary pod tests the cluster DNS");
   }
 
   @Override

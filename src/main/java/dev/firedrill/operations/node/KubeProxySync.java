@@ -9,6 +9,7 @@ import dev.firedrill.operations.core.OperationContext;
 import dev.firedrill.ports.CommandResult;
 import dev.firedrill.wait.Condition;
 import dev.firedrill.wait.Poll;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Waits until kube-proxy on every Ready node receives changes of endpoints.
@@ -32,7 +34,7 @@ import java.util.stream.Collectors;
  * <p>On a cluster with one control plane node, the API was unavailable for 42 s. A drain 45 s later
  * deleted pods whose replacements neither kube-proxy knew.
  */
-final class KubeProxySync {
+public final class KubeProxySync {
 
   static final Duration LIMIT = Duration.ofMinutes(2);
 
@@ -44,6 +46,7 @@ final class KubeProxySync {
   private final OperationContext context;
   private final Map<NodeName, Long> before = new LinkedHashMap<>();
   private int changes;
+  private @Nullable String configuration;
 
   private KubeProxySync(OperationContext context) {
     this.context = context;
@@ -64,6 +67,54 @@ final class KubeProxySync {
     }
   }
 
+  /**
+   * Waits until the counter of each kube-proxy can be read, as a drain needs it. Changes nothing.
+   *
+   * @throws dev.firedrill.wait.WaitTimeout with each node whose kube-proxy has counted nothing
+   */
+  public static void awaitReadable(OperationContext context, Duration limit) {
+    if (!hasProxies(context)) {
+      return;
+    }
+    KubeProxySync sync = new KubeProxySync(context);
+    context.await(
+        new Condition<>(
+            "connected to an API server",
+            "kube-proxy on every Ready node",
+            () -> {
+              Map<NodeName, String> behind = new LinkedHashMap<>();
+              for (NodeName node : sync.readyNodes()) {
+                if (sync.count(node, behind).orElse(1) == 0) {
+                  behind.put(node, "it has received no endpoints");
+                }
+              }
+              return Poll.when(behind.isEmpty(), behind::toString);
+            }),
+        limit);
+  }
+
+  /** The counter of a node. If it cannot be read, {@code problems} gets the reason. */
+  private OptionalLong count(NodeName node, Map<NodeName, String> problems) {
+    if (configuration == null) {
+      ConfigMap stored =
+          client(context)
+              .configMaps()
+              .inNamespace(NAMESPACE)
+              .withName(Component.KUBE_PROXY.value())
+              .get();
+      configuration = stored == null ? "" : stored.getData().getOrDefault("config.conf", "");
+    }
+    String metrics =
+        KubeProxy.metrics(context.cluster().topology().machine(node).address(), configuration);
+    CommandResult printed = context.shell(node).run(KubeProxy.count(metrics));
+    OptionalLong count = KubeProxy.endpointChanges(printed);
+    if (count.isEmpty()) {
+      problems.put(
+          node, "no metrics at %s (metricsBindAddress): %s".formatted(metrics, printed.tail()));
+    }
+    return count;
+  }
+
   private static boolean hasProxies(OperationContext context) {
     if (!context.cluster().hasMachines()) {
       return false;
@@ -82,14 +133,11 @@ final class KubeProxySync {
           Map<NodeName, String> behind = new LinkedHashMap<>();
           Map<NodeName, Long> first = new LinkedHashMap<>();
           for (NodeName node : readyNodes()) {
-            String address = context.cluster().topology().machine(node).address();
-            CommandResult printed = context.shell(node).run(KubeProxy.count(address));
-            OptionalLong count = KubeProxy.endpointChanges(printed);
+            OptionalLong count = count(node, behind);
             if (count.isEmpty()) {
-              behind.put(
-                  node,
-                  "no metrics at %s: %s".formatted(KubeProxy.metrics(address), printed.tail()));
-            } else if (!before.containsKey(node)) {
+              continue;
+            }
+            if (!before.containsKey(node)) {
               first.put(node, count.getAsLong());
               behind.put(node, "waiting for a second reading");
             } else if (count.getAsLong() == before.get(node) || count.getAsLong() == 0) {

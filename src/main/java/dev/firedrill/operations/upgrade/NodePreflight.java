@@ -8,6 +8,7 @@ import dev.firedrill.operations.cluster.SystemPods;
 import dev.firedrill.operations.core.Checks;
 import dev.firedrill.operations.core.NodeObjects;
 import dev.firedrill.operations.core.OperationContext;
+import dev.firedrill.operations.node.KubeProxySync;
 import dev.firedrill.ports.Command;
 import dev.firedrill.ports.CommandResult;
 import dev.firedrill.wait.Condition;
@@ -71,6 +72,7 @@ final class NodePreflight {
               context.cluster().kubernetes().client(),
               pod -> !SystemPods.isEssential(pod.getMetadata(), pod.getSpec())),
           MIRROR_PODS);
+      KubeProxySync.awaitReadable(context, ADD_ONS);
     } catch (WaitTimeout e) {
       observed =
           e.getMessage()

@@ -72,7 +72,7 @@ final class PinnedPods {
           false,
           "another node that the pods can run on",
           "no other node can run " + String.join(", ", pinned),
-          "these pods are Pending while the node is drained");
+          "these pods are Pending while the node is drained, and a budget for several of them can then block the drain");
     }
   }
 

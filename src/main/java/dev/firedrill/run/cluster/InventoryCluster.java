@@ -225,12 +225,8 @@ public record InventoryCluster(SshCluster cluster, Distribution distribution)
     }
   }
 
-  /**
-   * Compares the manifests and roles with what an upgrade writes.
-   *
-   * @throws CommandRefused with each setting that the upgrade would revert
-   */
-  public void requireSettingsKept() {
+  /** The settings in manifests and roles that an upgrade would revert. */
+  public List<String> revertedSettings() {
     Upgrade upgrade = distribution().upgrade();
     KubernetesClient client = cluster().kubernetes().client();
     List<String> lost = new ArrayList<>();
@@ -248,6 +244,16 @@ public record InventoryCluster(SshCluster cluster, Distribution distribution)
     upgrade
         .revertedObjects(client)
         .forEach(each -> lost.add(each.object() + ": " + each.observed()));
+    return lost;
+  }
+
+  /**
+   * Compares the manifests and roles with what an upgrade writes.
+   *
+   * @throws CommandRefused with each setting that the upgrade would revert
+   */
+  public void requireSettingsKept() {
+    List<String> lost = revertedSettings();
     if (!lost.isEmpty()) {
       throw new CommandRefused(
           List.of(

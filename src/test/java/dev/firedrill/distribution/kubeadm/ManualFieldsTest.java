@@ -8,6 +8,8 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ManualFieldsTest {
@@ -49,12 +51,47 @@ class ManualFieldsTest {
             "api.yaml",
             "spec: {containers: [{name: kube-apiserver, command: ['--tls-sni-cert-key=/a.crt,/a.key:a.org', '--tls-sni-cert-key=/b.crt,/b.key']}]}"
                 .getBytes(StandardCharsets.UTF_8));
-    assertThat(ManualFlags.files(pod)).containsExactly("/a.crt", "/a.key", "/b.crt", "/b.key");
+    assertThat(NamedFiles.of(pod)).containsExactly("/a.crt", "/a.key", "/b.crt", "/b.key");
   }
 
   @Test
   void a_backup_needs_the_policy_and_not_the_log() {
-    assertThat(ManualFlags.files(POD)).containsExactly("/srv/audit/p.yaml");
+    assertThat(NamedFiles.of(POD)).containsExactly("/srv/audit/p.yaml");
+  }
+
+  @Test
+  void a_backup_needs_an_old_key_and_the_files_that_a_configuration_names() {
+    StaticPod pod =
+        StaticPod.parse(
+            "api.yaml",
+            """
+            spec:
+              volumes: [{name: conf, hostPath: {path: /opt/k8s}}]
+              containers:
+                - name: kube-apiserver
+                  volumeMounts: [{name: conf, mountPath: /conf}]
+                  command: [--client-ca-file=/pki/ca.crt, --service-account-key-file=/conf/old-sa.pub,
+                    --service-account-key-file=/pki/sa.pub, --admission-control-config-file=/conf/admission.yaml]
+            """
+                .getBytes(StandardCharsets.UTF_8));
+    Map<String, String> node =
+        Map.of(
+            "/pki/ca.crt", "",
+            "/opt/k8s/old-sa.pub", "",
+            "/opt/k8s/admission.yaml", "plugins: [{path: adm/rate.yaml}, {path: /healthz}]",
+            "/opt/k8s/adm/rate.yaml", "kubeConfigFile: \"/conf/hook.conf\"",
+            "/opt/k8s/hook.conf", "path: admission.yaml");
+    assertThat(
+            NamedFiles.read(
+                pod,
+                path ->
+                    Optional.ofNullable(node.get(path))
+                        .map(text -> text.getBytes(StandardCharsets.UTF_8))))
+        .containsOnlyKeys(
+            "/opt/k8s/old-sa.pub",
+            "/opt/k8s/admission.yaml",
+            "/opt/k8s/adm/rate.yaml",
+            "/opt/k8s/hook.conf");
   }
 
   @Test

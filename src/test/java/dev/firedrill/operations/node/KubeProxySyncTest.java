@@ -130,6 +130,16 @@ class KubeProxySyncTest {
   }
 
   @Test
+  void the_preflight_names_a_kube_proxy_without_metrics_or_endpoints_and_changes_nothing() {
+    counts.put(CONTROL_PLANE, look -> look == 1 ? 3 : -1);
+    counts.put(WORKER, look -> look == 1 ? 3 : 0);
+    KubeProxySync.awaitReadable(context(), Duration.ofSeconds(1));
+    assertThatThrownBy(() -> KubeProxySync.awaitReadable(context(), Duration.ofSeconds(1)))
+        .hasMessageContainingAll("cp-1=no metrics at", "worker-1=it has received no endpoints");
+    assertThat(changes).isEmpty();
+  }
+
+  @Test
   void a_cluster_without_kube_proxy_is_skipped() {
     hasProxies = false;
     KubeProxySync.await(context());
@@ -179,7 +189,7 @@ class KubeProxySyncTest {
           }
 
           public CommandResult run(Command command) {
-            assertThat(command).isEqualTo(KubeProxy.COUNT);
+            assertThat(command.argv()).isEqualTo(KubeProxy.COUNT.argv());
             int count = counts.get(node).apply(looks.merge(node, 1, Integer::sum));
             return count < 0
                 ? new CommandResult(1, "", "curl: (7) Failed to connect", Duration.ZERO)

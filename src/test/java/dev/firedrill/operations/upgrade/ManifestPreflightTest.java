@@ -97,6 +97,21 @@ class ManifestPreflightTest {
   }
 
   @Test
+  void a_removed_flag_of_kubeadm_is_advice() {
+    edit("kube-apiserver", "    - --enable-bootstrap-token-auth=true\n", "");
+    assertThat(checked())
+        .contains("--enable-bootstrap-token-auth of kube-apiserver from unset to true");
+  }
+
+  @Test
+  void a_backup_has_the_static_pods_of_the_operator() {
+    String file = "/etc/kubernetes/manifests/kube-vip.yaml";
+    shell().write(file, "kind: Pod".getBytes(UTF_8), "0600");
+    assertThat(new KubeadmDistribution().backup().configuration(shell(), NodeRole.CONTROL_PLANE))
+        .containsKey(file);
+  }
+
+  @Test
   void a_flag_that_only_the_configuration_has_is_advice() {
     configure("scheduler: {}", "scheduler: {extraArgs: [{name: config, value: /old.yaml}]}");
     assertThat(checked()).contains("the upgrade adds --config=/old.yaml to kube-scheduler");
