@@ -40,6 +40,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clusters that were set up differently, as their owners describe them in public bug reports. */
 class CustomizedClusterTest {
@@ -184,5 +186,17 @@ class CustomizedClusterTest {
     client().resource(node).updateStatus();
     assertThatThrownBy(() -> preflight.run(context))
         .hasMessageContaining("cri-o://1.36.1, with which Firedrill cannot load images");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "serverTLSBootstrap: true, /var/lib/kubelet/pki/kubelet-server-current.pem",
+    "tlsCertFile: /etc/ssl/node.crt, /etc/ssl/node.crt"
+  })
+  void the_certificate_that_the_kubelet_serves_is_listed(String setting, String file) {
+    shell().write(file, shell().read("/var/lib/kubelet/pki/kubelet-client-current.pem"), "0600");
+    String kind = "kind: KubeletConfiguration";
+    replace("/var/lib/kubelet/config.yaml", kind, kind + "\n" + setting);
+    assertThat(certificates()).contains(file).doesNotContain("/var/lib/kubelet/pki/kubelet.crt");
   }
 }

@@ -4,7 +4,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +26,9 @@ record RemoteCommand(int exitCode, byte[] stdout, byte[] stderr) {
 
   private static final Duration OPEN = Duration.ofSeconds(10);
   private static final int SIGNALLED = 128;
+
+  /** Printed before the command, because start files such as .bashrc can print a greeting. */
+  private static final String START = "firedrill-output-starts";
 
   /** The signal names of RFC 4254, section 6.10, with their numbers. */
   private static final Map<String, Integer> SIGNALS =
@@ -54,7 +59,7 @@ record RemoteCommand(int exitCode, byte[] stdout, byte[] stderr) {
     ByteArrayOutputStream stdout = new ByteArrayOutputStream();
     ByteArrayOutputStream stderr = new ByteArrayOutputStream();
     CountDownLatch closed = new CountDownLatch(1);
-    ChannelExec channel = session.createExecChannel(line);
+    ChannelExec channel = session.createExecChannel("echo " + START + "; " + line);
     try {
       channel.setIn(input);
       channel.setOut(stdout);
@@ -64,11 +69,23 @@ record RemoteCommand(int exitCode, byte[] stdout, byte[] stderr) {
       if (!closed.await(limit.toNanos(), TimeUnit.NANOSECONDS)) {
         throw new TimeoutException("the command did not end within " + limit);
       }
-      return new RemoteCommand(exitCode(channel), stdout.toByteArray(), stderr.toByteArray());
+      return new RemoteCommand(
+          exitCode(channel), afterStart(stdout.toByteArray()), stderr.toByteArray());
     } finally {
       // Tells the server to free the channel; does nothing if it is already closed.
       channel.close(false);
     }
+  }
+
+  /** All of the output if the server did not run the line, for example for a locked account. */
+  private static byte[] afterStart(byte[] stdout) {
+    byte[] start = (START + "\n").getBytes(StandardCharsets.US_ASCII);
+    for (int end = start.length; end <= stdout.length; end++) {
+      if (Arrays.equals(stdout, end - start.length, end, start, 0, start.length)) {
+        return Arrays.copyOfRange(stdout, end, stdout.length);
+      }
+    }
+    return stdout;
   }
 
   /**

@@ -72,8 +72,7 @@ record CertificatePlaces(NodeFiles files) {
         new CertificatePlace(
             "kubelet-client", files.kubeletClient(), files.pki() + "/ca", Kind.AGENT_CLIENT));
     places.add(
-        new CertificatePlace(
-            "kubelet-serving", KubeadmFiles.KUBELET_SERVING, "", Kind.AGENT_SERVING));
+        new CertificatePlace("kubelet-serving", files.kubeletServing(), "", Kind.AGENT_SERVING));
     return places;
   }
 

@@ -8,6 +8,7 @@ import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.commandline.UnexpectedContent;
 import dev.firedrill.ports.NodeShell;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -107,6 +108,28 @@ final class NodeFiles {
     return user.map(each -> each.path("client-certificate").asText())
         .filter(file -> !file.isEmpty())
         .orElse(KubeadmFiles.KUBELET_CLIENT);
+  }
+
+  /**
+   * The file with the serving certificate of the kubelet: one that it rotates, one of the operator,
+   * or a self-signed one ("Enabling signed kubelet serving certificates").
+   */
+  String kubeletServing() {
+    Map<String, String> flags = new HashMap<>();
+    KubeadmSettings.kubeletFlags(node).forEach(file -> flags.putAll(file.values()));
+    JsonNode configuration =
+        read(KubeadmFiles.KUBELET_CONFIGURATION).orElseGet(YAML::createObjectNode);
+    String folder = flags.getOrDefault("cert-dir", KubeadmFiles.KUBELET_PKI);
+    String rotates =
+        flags.getOrDefault(
+            "rotate-server-certificates", configuration.path("serverTLSBootstrap").asText("false"));
+    String own = flags.getOrDefault("tls-cert-file", configuration.path("tlsCertFile").asText());
+    if (!rotates.equals("false")) {
+      return folder + "/kubelet-server-current.pem";
+    }
+    return own.isEmpty()
+        ? folder + "/kubelet.crt"
+        : Path.of(KubeadmFiles.KUBELET_CONFIGURATION).resolveSibling(own).toString();
   }
 
   private Optional<JsonNode> read(String file) {

@@ -80,20 +80,14 @@ public record Drain(NodeName name, Duration deadline, boolean disableEviction, D
     String left = left(context, removal);
     if (removal.isDone()) {
       String waited = removal.waitedFor(NOTICEABLE);
-      return "node "
-          + name
-          + " is drained, "
-          + removal.removed()
-          + (removal.removed() == 1 ? " pod" : " pods")
-          + " evicted or deleted"
-          + (waited.isEmpty() ? "" : "; waited " + waited)
-          + (removal.returned().isEmpty()
-              ? ""
-              : "\n"
-                  + StepAdvice.PREFIX
-                  + "these pods ignore the cordon and run on the node again: "
-                  + removal.returned())
-          + (lost.isEmpty() ? "" : "\n" + StepAdvice.PREFIX + "this drain deleted " + lost);
+      return StepAdvice.append(
+          "node %s is drained, %d %s evicted or deleted%s"
+              .formatted(
+                  name,
+                  removal.removed(),
+                  removal.removed() == 1 ? "pod" : "pods",
+                  waited.isEmpty() ? "" : "; waited " + waited),
+          advice(removal, lost));
     }
     if (cordonedHere) {
       new Uncordon(name).run(context);
@@ -108,6 +102,20 @@ public record Drain(NodeName name, Duration deadline, boolean disableEviction, D
                     + " unavailable pod")
             + ", then drain again"
             + (cordonedHere ? "; the node is uncordoned again" : ""));
+  }
+
+  private static List<String> advice(PodRemoval removal, String lost) {
+    List<String> advice = new ArrayList<>();
+    if (!removal.returned().isEmpty()) {
+      advice.add("these pods ignore the cordon and run on the node again: " + removal.returned());
+    }
+    if (!lost.isEmpty()) {
+      advice.add("this drain deleted " + lost);
+    }
+    if (removal.interruptedDns()) {
+      advice.add("this drain evicted the last ready DNS pod; run DNS pods on at least two nodes");
+    }
+    return advice;
   }
 
   /** As {@code kubectl drain}, which names these options in its refusals. */

@@ -36,6 +36,7 @@ public final class PodRemoval {
   private final NodeName node;
   private final boolean delete;
   private final PodEviction eviction;
+  private final LastDnsPod dns;
   private final Map<String, String> remaining = new TreeMap<>();
   private final Map<String, Interval> refusals = new TreeMap<>();
 
@@ -64,6 +65,7 @@ public final class PodRemoval {
     this.node = node;
     this.delete = delete;
     this.eviction = new PodEviction(client);
+    this.dns = new LastDnsPod(context);
   }
 
   /** Evicts or deletes every pod that still must leave the node. */
@@ -101,6 +103,11 @@ public final class PodRemoval {
   /** New pods that ignore the cordon. They stay, as with {@code kubectl drain}. */
   Set<String> returned() {
     return returned;
+  }
+
+  /** True if the last ready DNS pod had to be evicted. */
+  boolean interruptedDns() {
+    return dns.wasReleased();
   }
 
   int removed() {
@@ -182,6 +189,9 @@ public final class PodRemoval {
   }
 
   private String remove(Pod pod, String name) {
+    if (!delete && dns.mustStay(pod)) {
+      return "is the last ready DNS pod, and stays until another one is ready";
+    }
     try {
       if (delete) {
         client.resource(pod).delete();

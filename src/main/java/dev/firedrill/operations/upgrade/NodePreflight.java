@@ -18,6 +18,7 @@ import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.api.model.NodeSystemInfo;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -51,6 +52,9 @@ final class NodePreflight {
         inService(machine);
       }
       certificates(machine);
+      if (machine.role() == NodeRole.CONTROL_PLANE) {
+        externalAuthorities(machine);
+      }
       context
           .distribution()
           .upgrade()
@@ -123,6 +127,21 @@ final class NodePreflight {
           certificate.notAfter().isAfter(needed),
           "valid until after " + needed,
           "expires " + certificate.notAfter());
+    }
+  }
+
+  private void externalAuthorities(Machine machine) {
+    List<String> keys =
+        context.distribution().backup().keptElsewhere(context.shell(machine.name()));
+    if (!keys.isEmpty()) {
+      checks.advise(
+          "renewal of certificates",
+          "node " + machine.name(),
+          false,
+          "the keys of all CAs",
+          "without %s, the upgrade does not renew the certificates of that CA"
+              .formatted(String.join(", ", keys)),
+          "let your external CA renew them before they expire");
     }
   }
 

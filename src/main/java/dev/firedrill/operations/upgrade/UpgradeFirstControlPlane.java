@@ -31,7 +31,7 @@ public record UpgradeFirstControlPlane(NodeName name, Version to) implements Ope
         "the control plane components on node " + name + " restart one by one at " + to,
         "the cluster configuration changes to "
             + to
-            + "; the certificates on this node are renewed");
+            + "; the certificates on this node are renewed, unless their CA is external");
   }
 
   @Override

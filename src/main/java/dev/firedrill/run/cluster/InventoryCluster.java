@@ -258,7 +258,7 @@ public record InventoryCluster(SshCluster cluster, Distribution distribution)
       throw new CommandRefused(
           List.of(
               String.join("; ", lost)
-                  + ". Next: write flags and volumes into the ConfigMap kubeadm-config, and additional permissions into a role of your own. To upgrade and lose what is left, add --revert-settings"),
+                  + ". Next: write flags and volumes into the ConfigMap kubeadm-config, and additional permissions into a role of your own. To upgrade anyway, add --revert-settings, and repeat your changes afterwards"),
           Outcome.FAIL.exitCode());
     }
   }

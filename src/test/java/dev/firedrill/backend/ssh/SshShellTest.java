@@ -58,6 +58,12 @@ class SshShellTest {
     return shell(connection).run(Command.of(argv));
   }
 
+  @Test
+  void a_greeting_of_the_login_shell_is_no_output_of_the_command() {
+    server.greets();
+    assertThat(run("echo", "a").stdout()).isEqualTo("a\n");
+  }
+
   private String unreachable(SshConnection to) {
     try (to) {
       NodeUnreachable refused =

@@ -93,6 +93,12 @@ final class TestSshServer implements AutoCloseable {
     server.getActiveSessions().forEach(session -> session.close(true));
   }
 
+  /** Prints a text before each command from now on, like a .bashrc with an echo. */
+  void greets() {
+    server.setCommandFactory(
+        (channel, line) -> new ServedProcess("printf Welcome; " + line, programs()));
+  }
+
   /** Refuses to forward connections from now on, like sshd with AllowTcpForwarding no. */
   void forwardsNothing() {
     server.setForwardingFilter(RejectAllForwardingFilter.INSTANCE);

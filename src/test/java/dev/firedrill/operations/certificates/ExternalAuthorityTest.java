@@ -15,7 +15,9 @@ import dev.firedrill.operations.backup.BackUpPki;
 import dev.firedrill.operations.cluster.InstallNetwork;
 import dev.firedrill.operations.core.OperationContext;
 import dev.firedrill.operations.core.SimulatedGround;
+import dev.firedrill.operations.node.DrainOptions;
 import dev.firedrill.operations.upgrade.LoadImages;
+import dev.firedrill.operations.upgrade.Preflight;
 import dev.firedrill.operations.upgrade.UpgradeFirstControlPlane;
 import dev.firedrill.ports.NodeShell;
 import dev.firedrill.scenario.TopologyFile;
@@ -85,5 +87,14 @@ class ExternalAuthorityTest {
     context.cluster().time().sleep(Duration.ofSeconds(30));
     new LoadImages(to).run(context);
     assertThat(new UpgradeFirstControlPlane(NODE, to).run(context)).contains("v1.37.3");
+  }
+
+  @Test
+  void the_preflight_says_that_the_upgrade_renews_no_certificate_of_that_ca() {
+    Version to = Version.parse("v1.37.3");
+    // This cluster has no pod network and no worker node, so other checks fail.
+    assertThatThrownBy(
+            () -> new Preflight(to, to, Preflight.ANY_BACKUP, DrainOptions.NONE).run(context))
+        .hasMessageContaining("without /etc/kubernetes/pki/ca.key, the upgrade does not renew");
   }
 }

@@ -3,12 +3,15 @@ package dev.firedrill.operations.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.firedrill.model.NodeName;
 import dev.firedrill.operations.core.NodeObjects;
 import dev.firedrill.operations.core.OperationFailed;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,6 +50,39 @@ class DrainTest {
     ground.deploy("web", 2, ON_WORKER);
     assertThat(drain(DrainOptions.NONE)).contains("node worker-1 is drained");
     assertThat(isCordoned()).isTrue();
+  }
+
+  @Test
+  void the_last_dns_pod_stays_until_another_one_is_ready() {
+    var dns = ground.client().pods().inNamespace("kube-system").withLabel("k8s-app", "kube-dns");
+    List<NodeName> others = List.of(new NodeName("cp-1"), new NodeName("worker-2"));
+    others.forEach(
+        node ->
+            new Drain(node, Duration.ofMinutes(5), false, DrainOptions.NONE).run(ground.context()));
+    others.forEach(node -> new Uncordon(node).run(ground.context()));
+    ground.context().cluster().time().sleep(Duration.ofMinutes(1));
+    assertThat(dns.list().getItems()).extracting("spec.nodeName").containsOnly("worker-1");
+    List<Long> ready = new ArrayList<>();
+    for (int tenth = 1; tenth < 200; tenth++) {
+      ground.after(
+          Duration.ofMillis(100L * tenth),
+          () ->
+              ready.add(
+                  dns.list().getItems().stream()
+                      .filter(pod -> !isTerminating(pod) && Readiness.isPodReady(pod))
+                      .count()));
+    }
+    assertThat(drain(DrainOptions.NONE)).doesNotContain("DNS");
+    assertThat(ready).contains(1L).doesNotContain(0L);
+  }
+
+  @Test
+  void a_dns_pod_without_another_node_is_evicted_with_advice() {
+    String last = "";
+    for (NodeName node : ground.context().cluster().topology().nodes()) {
+      last = new Drain(node, Duration.ofMinutes(5), false, DrainOptions.NONE).run(ground.context());
+    }
+    assertThat(last).contains("this drain evicted the last ready DNS pod");
   }
 
   @Test
