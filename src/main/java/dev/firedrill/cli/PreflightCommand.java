@@ -67,7 +67,7 @@ final class PreflightCommand implements Callable<Integer> {
         operated.requireAllNodes();
         if (!operated.revertedSettings().isEmpty()) {
           output.progress(
-              "warning: the upgrade would revert flags, volumes or roles. It starts only after you follow that advice, or with --revert-settings");
+              "warning: the upgrade would revert flags, volumes, roles or settings of a kubelet. It starts only after you follow that advice, or with --revert-settings");
         }
       }
       return output.end(result);

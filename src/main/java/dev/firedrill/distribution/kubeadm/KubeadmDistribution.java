@@ -54,7 +54,9 @@ public final class KubeadmDistribution implements Distribution {
           "a systemd service, which Firedrill cannot back up or upgrade",
           OTHER_TOOLS);
     }
-    KubeadmSettings.staticPodPath(machine)
+    KubeadmSettings.effective(
+            KubeadmSettings.kubelet(machine), "staticPodPath", "pod-manifest-path")
+        .filter(folder -> !folder.isEmpty())
         .filter(folder -> !Path.of(folder).equals(Path.of(KubeadmFiles.MANIFESTS)))
         // A link is the same folder.
         .filter(

@@ -63,7 +63,7 @@ final class KubeadmSettings {
   }
 
   /** The service can have more flags than the files of kubeadm, and flags can name more files. */
-  private static List<ComponentSettings> kubelet(NodeShell node) {
+  static List<ComponentSettings> kubelet(NodeShell node) {
     List<ComponentSettings> found = new ArrayList<>();
     Map<String, String> service =
         flags(String.join(" ", SystemdUnit.on(node, "kubelet").command()));
@@ -93,12 +93,15 @@ final class KubeadmSettings {
     return found;
   }
 
-  /** The folder from which the kubelet reads static pods. A flag outranks the last file. */
-  static Optional<String> staticPodPath(NodeShell node) {
-    List<ComponentSettings> sources = kubelet(node);
-    return Stream.of("staticPodPath", "pod-manifest-path")
-        .flatMap(key -> sources.stream().map(source -> source.values().getOrDefault(key, "")))
-        .filter(folder -> !folder.isEmpty())
+  /**
+   * The value that a kubelet uses. A flag outranks the last file.
+   *
+   * @param sources the settings of the {@link #kubelet}
+   */
+  static Optional<String> effective(List<ComponentSettings> sources, String key, String flag) {
+    return Stream.of(key, flag)
+        .flatMap(
+            name -> sources.stream().flatMap(each -> Stream.ofNullable(each.values().get(name))))
         .reduce((earlier, later) -> later);
   }
 
@@ -109,8 +112,11 @@ final class KubeadmSettings {
         data(client, "kubelet-config", "kubelet").map(yaml -> parse("kubelet", SHARED, yaml));
     List<String> dropIns =
         kubelet(node).stream()
-            .filter(settings -> settings.place().contains(".conf on node "))
-            .flatMap(settings -> settings.values().keySet().stream())
+            .map(settings -> settings.place().replace(place(node, ""), ""))
+            .filter(path -> path.endsWith(".conf"))
+            .flatMap(path -> text(node, path).stream().map(yaml -> parse("kubelet", path, yaml)))
+            .flatMap(JsonNode::propertyStream)
+            .map(Map.Entry::getKey)
             .toList();
     return text(node, file).stream()
         .flatMap(yaml -> parse("kubelet", place(node, file), yaml).properties().stream())

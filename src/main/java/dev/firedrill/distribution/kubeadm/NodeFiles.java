@@ -7,9 +7,12 @@ import dev.firedrill.commandline.Etcd;
 import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.commandline.UnexpectedContent;
 import dev.firedrill.ports.NodeShell;
+import dev.firedrill.release.ComponentSettings;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -32,6 +35,7 @@ final class NodeFiles {
 
   private final NodeShell node;
   private final Map<String, Optional<StaticPod>> pods = new HashMap<>();
+  private final List<ComponentSettings> kubelet = new ArrayList<>();
 
   private NodeFiles(NodeShell node) {
     this.node = node;
@@ -115,15 +119,15 @@ final class NodeFiles {
    * or a self-signed one ("Enabling signed kubelet serving certificates").
    */
   String kubeletServing() {
-    Map<String, String> flags = new HashMap<>();
-    KubeadmSettings.kubeletFlags(node).forEach(file -> flags.putAll(file.values()));
-    JsonNode configuration =
-        read(KubeadmFiles.KUBELET_CONFIGURATION).orElseGet(YAML::createObjectNode);
-    String folder = flags.getOrDefault("cert-dir", KubeadmFiles.KUBELET_PKI);
+    if (kubelet.isEmpty()) {
+      kubelet.addAll(KubeadmSettings.kubelet(node));
+    }
+    String folder =
+        KubeadmSettings.effective(kubelet, "", "cert-dir").orElse(KubeadmFiles.KUBELET_PKI);
     String rotates =
-        flags.getOrDefault(
-            "rotate-server-certificates", configuration.path("serverTLSBootstrap").asText("false"));
-    String own = flags.getOrDefault("tls-cert-file", configuration.path("tlsCertFile").asText());
+        KubeadmSettings.effective(kubelet, "serverTLSBootstrap", "rotate-server-certificates")
+            .orElse("false");
+    String own = KubeadmSettings.effective(kubelet, "tlsCertFile", "tls-cert-file").orElse("");
     if (!rotates.equals("false")) {
       return folder + "/kubelet-server-current.pem";
     }

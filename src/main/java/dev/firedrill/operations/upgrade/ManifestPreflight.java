@@ -119,7 +119,7 @@ final class ManifestPreflight {
           false,
           "the same settings after the upgrade",
           "the upgrade reverts " + String.join(", ", lost),
-          "to keep them, move them to a file in the --config-dir of this kubelet first");
+          "to keep them, move them to a file in the --config-dir of this kubelet, or into the ConfigMap kubelet-config, first");
     }
   }
 }

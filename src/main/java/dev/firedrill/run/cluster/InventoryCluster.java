@@ -6,7 +6,6 @@ import dev.firedrill.backend.ssh.SshCluster;
 import dev.firedrill.backup.BackupSet;
 import dev.firedrill.commandline.UnexpectedContent;
 import dev.firedrill.distribution.Distribution;
-import dev.firedrill.distribution.Upgrade;
 import dev.firedrill.distribution.kubeadm.PackagedReleases;
 import dev.firedrill.model.ClusterInventory;
 import dev.firedrill.model.Component;
@@ -17,7 +16,6 @@ import dev.firedrill.model.Version;
 import dev.firedrill.operations.core.Attempt;
 import dev.firedrill.operations.core.OperationContext;
 import dev.firedrill.ports.FileNotAccessible;
-import dev.firedrill.ports.NodeShell;
 import dev.firedrill.ports.NodeUnreachable;
 import dev.firedrill.release.Releases;
 import dev.firedrill.run.CommandRefused;
@@ -25,11 +23,9 @@ import dev.firedrill.run.ExitCode;
 import dev.firedrill.run.ScratchRun;
 import dev.firedrill.scenario.InventoryFile;
 import dev.firedrill.verdict.Outcome;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
@@ -225,30 +221,13 @@ public record InventoryCluster(SshCluster cluster, Distribution distribution)
     }
   }
 
-  /** The settings in manifests and roles that an upgrade would revert. */
+  /** The settings of control plane, kubelets and roles that an upgrade would revert. */
   public List<String> revertedSettings() {
-    Upgrade upgrade = distribution().upgrade();
-    KubernetesClient client = cluster().kubernetes().client();
-    List<String> lost = new ArrayList<>();
-    for (NodeName node : cluster().topology().controlPlanes()) {
-      NodeShell shell = cluster().shell(node);
-      upgrade.replacedFlags(shell, client).stream()
-          .filter(flag -> flag.before().isPresent())
-          .forEach(flag -> lost.add("on %s, the upgrade %s".formatted(node, flag)));
-      upgrade
-          .replacedFields(shell, client)
-          .forEach(
-              field ->
-                  lost.add("in %s on %s, %s".formatted(field.object(), node, field.observed())));
-    }
-    upgrade
-        .revertedObjects(client)
-        .forEach(each -> lost.add(each.object() + ": " + each.observed()));
-    return lost;
+    return RevertedSettings.of(cluster, distribution.upgrade());
   }
 
   /**
-   * Compares the manifests and roles with what an upgrade writes.
+   * Compares the settings with what an upgrade writes.
    *
    * @throws CommandRefused with each setting that the upgrade would revert
    */
@@ -258,7 +237,7 @@ public record InventoryCluster(SshCluster cluster, Distribution distribution)
       throw new CommandRefused(
           List.of(
               String.join("; ", lost)
-                  + ". Next: write flags and volumes into the ConfigMap kubeadm-config, and additional permissions into a role of your own. To upgrade anyway, add --revert-settings, and repeat your changes afterwards"),
+                  + ". Next: \"firedrill preflight\" says how to keep each of them. To upgrade anyway, add --revert-settings, and repeat your changes afterwards"),
           Outcome.FAIL.exitCode());
     }
   }
