@@ -35,7 +35,7 @@ final class PreflightCommand implements Callable<Integer> {
 
   @Mixin private InventoryOption inventory = new InventoryOption();
 
-  @Mixin private UpgradeCommand.Drains drains = new UpgradeCommand.Drains();
+  @Mixin private UpgradeCommand.Losses losses = new UpgradeCommand.Losses();
 
   @Option(
       names = "--to",
@@ -65,10 +65,6 @@ final class PreflightCommand implements Callable<Integer> {
       OperationResult result = preflight(operated, version, within);
       if (result.done()) {
         operated.requireAllNodes();
-        if (!operated.revertedSettings().isEmpty()) {
-          output.progress(
-              "warning: the upgrade would revert flags, volumes, roles or settings of a kubelet. It starts only after you follow that advice, or with --revert-settings");
-        }
       }
       return output.end(result);
     }
@@ -81,7 +77,10 @@ final class PreflightCommand implements Callable<Integer> {
   private OperationResult preflight(InventoryCluster operated, Version version, Duration within) {
     String what = "preflight of " + version;
     Function<OperationContext, Attempt> preflight =
-        context -> Attempt.at(new Preflight(version, version, within, drains.options()), context);
+        context ->
+            Attempt.at(
+                new Preflight(version, version, within, losses.drains(), losses.settings()),
+                context);
     return backups.location().isGiven()
         ? operated.result(
             what,

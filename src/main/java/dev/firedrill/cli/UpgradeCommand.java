@@ -8,8 +8,10 @@ import dev.firedrill.model.NodeName;
 import dev.firedrill.model.Seed;
 import dev.firedrill.model.Version;
 import dev.firedrill.operations.core.Attempt;
+import dev.firedrill.operations.core.Operation;
 import dev.firedrill.operations.node.DrainOptions;
 import dev.firedrill.operations.upgrade.Preflight;
+import dev.firedrill.operations.upgrade.RevertedSettings;
 import dev.firedrill.ports.KubernetesAccess;
 import dev.firedrill.report.folder.RunFolder;
 import dev.firedrill.run.CommandRefused;
@@ -59,7 +61,7 @@ final class UpgradeCommand implements Callable<Integer> {
 
   @Mixin private InventoryOption inventory = new InventoryOption();
 
-  @Mixin private Drains drains = new Drains();
+  @Mixin private Losses losses = new Losses();
 
   @Option(
       names = "--to",
@@ -82,11 +84,6 @@ final class UpgradeCommand implements Callable<Integer> {
           "Upgrades only the worker nodes. The control plane nodes must have the version.")
   private boolean workersOnly;
 
-  @Option(
-      names = "--revert-settings",
-      description = "Upgrades although flags, volumes or changes of roles are lost.")
-  private boolean revertSettings;
-
   @Option(names = "--yes", description = "Runs the steps.")
   private boolean yes;
 
@@ -104,8 +101,8 @@ final class UpgradeCommand implements Callable<Integer> {
       description = "The folder for reports (default: reports/).")
   private @Nullable Path reports;
 
-  /** The options of all drains of an upgrade. */
-  static final class Drains {
+  /** The losses that an upgrade may cause. */
+  static final class Losses {
 
     @Option(
         names = "--force-drain",
@@ -120,7 +117,16 @@ final class UpgradeCommand implements Callable<Integer> {
         description = "Also drains pods with emptyDir volumes. Their data is lost.")
     private boolean deleteEmptyDirData;
 
-    DrainOptions options() {
+    @Option(
+        names = "--revert-settings",
+        description = "Permits the loss of flags, volumes and changes of roles.")
+    private boolean revertSettings;
+
+    RevertedSettings settings() {
+      return revertSettings ? RevertedSettings.PERMITTED : RevertedSettings.REFUSED;
+    }
+
+    DrainOptions drains() {
       return new DrainOptions(force, deleteEmptyDirData);
     }
   }
@@ -140,10 +146,7 @@ final class UpgradeCommand implements Callable<Integer> {
       SshBackend backend = new SshBackend(operated);
       UpgradeRunbook steps =
           new UpgradeRunbook(
-              home,
-              operated.distribution().name(),
-              operated.cluster().topology(),
-              drains.options());
+              home, operated.distribution().name(), operated.cluster().topology(), losses.drains());
       if (resume != null || yes) {
         new UpgradeLock(RunClaims.ofThisUser()).take(operated.name(), operated.machineIds());
       }
@@ -152,24 +155,12 @@ final class UpgradeCommand implements Callable<Integer> {
       }
       Scenario scenario = fresh(operated, steps, wanted);
       if (yes) {
-        if (!revertSettings && !workersOnly) {
-          operated.requireSettingsKept();
-        }
         // A run first waits for a healthy cluster. This names the problems of another one sooner.
-        Optional<OperationResult> refused =
-            scenario.steps().stream()
-                .findFirst()
-                .filter(
-                    step ->
-                        step.operation() instanceof Preflight first
-                            && first.backupWithin().equals(Preflight.ANY_BACKUP))
-                .map(
-                    step ->
-                        operated.result(
-                            "preflight", context -> Attempt.at(step.operation(), context)))
-                .filter(result -> !result.done());
-        if (refused.isPresent()) {
-          return output.end(refused.get());
+        Operation checks = checksBefore(scenario);
+        OperationResult checked =
+            operated.result("preflight", context -> Attempt.at(checks, context));
+        if (!checked.done()) {
+          return output.end(checked);
         }
         return carryOut(runs(backend).fresh(scenario, Optional.empty(), below()));
       }
@@ -184,6 +175,19 @@ final class UpgradeCommand implements Callable<Integer> {
     }
   }
 
+  private Operation checksBefore(Scenario scenario) {
+    RevertedSettings rule = workersOnly ? RevertedSettings.PERMITTED : losses.settings();
+    return scenario.steps().stream()
+        .findFirst()
+        .<Operation>map(
+            step ->
+                step.operation() instanceof Preflight first
+                        && first.backupWithin().equals(Preflight.ANY_BACKUP)
+                    ? first.with(rule)
+                    : rule)
+        .orElse(rule);
+  }
+
   private void requireOneSource() {
     if (workersOnly && runbook != null) {
       throw new CommandRefused(List.of("--workers-only: a runbook names its nodes itself"));
@@ -192,7 +196,7 @@ final class UpgradeCommand implements Callable<Integer> {
       throw new CommandRefused(
           List.of("--runbook: an upgrade that is resumed continues with its own runbook"));
     }
-    if (resume != null && !drains.options().equals(DrainOptions.NONE)) {
+    if (resume != null && !losses.drains().equals(DrainOptions.NONE)) {
       throw new CommandRefused(
           List.of(
               "--resume: an upgrade that is resumed keeps its drain options. To change them, start"

@@ -105,7 +105,7 @@ public interface Upgrade {
 
   /** Upgrades a control plane node after the first one. */
   default void applyToControlPlane(NodeShell node, KubernetesClient client) {
-    applyToNode(node);
+    applyToNode(node, client);
   }
 
   /** The settings that the installer alone would revert, and that this upgrade keeps. */
@@ -114,7 +114,7 @@ public interface Upgrade {
   }
 
   /** Upgrades the configuration of a node. */
-  void applyToNode(NodeShell node);
+  void applyToNode(NodeShell node, KubernetesClient client);
 
   /**
    * Replaces the manifests of a stopped control plane by those of a backup, so that it starts at
@@ -133,8 +133,8 @@ public interface Upgrade {
   /** Restarts the kubelet, so that it runs the installed version. */
   void restartAgent(NodeShell node);
 
-  /** The settings of the kubelet on that node that the upgrade removes or changes. */
-  default List<String> replacedKubeletSettings(NodeShell node, KubernetesClient client) {
+  /** How the kubelet on that node differs from the configuration that all kubelets share. */
+  default List<UpgradeConflict> kubeletSettings(NodeShell node, KubernetesClient client) {
     return List.of();
   }
 
@@ -148,7 +148,7 @@ public interface Upgrade {
     return List.of();
   }
 
-  /** Those of the {@link #conflicts} in which the upgrade reverts a change of the operator. */
+  /** The objects in which the upgrade reverts a change of the operator. */
   default List<UpgradeConflict> revertedObjects(KubernetesClient client) {
     return List.of();
   }

@@ -50,7 +50,7 @@ record K3sUpgrade(Flavor flavor) implements Upgrade {
 
   /** An agent has no part that is upgraded before its kubelet. */
   @Override
-  public void applyToNode(NodeShell node) {
+  public void applyToNode(NodeShell node, KubernetesClient client) {
     flavor
         .service(node)
         .filter(flavor.server()::equals)

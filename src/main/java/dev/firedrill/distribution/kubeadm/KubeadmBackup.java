@@ -115,8 +115,7 @@ final class KubeadmBackup implements Backup {
     MANIFESTS.stream()
         .filter(files::containsKey)
         .map(path -> StaticPod.parse(path, files.get(path)))
-        .forEach(
-            pod -> files.putAll(NamedFiles.read(pod, path -> regularFile(controlPlane, path))));
+        .forEach(pod -> files.putAll(NamedFiles.on(controlPlane, pod)));
     StaticPod.othersOn(controlPlane).forEach(path -> add(controlPlane, path, files));
     return files;
   }
@@ -126,10 +125,6 @@ final class KubeadmBackup implements Backup {
         .map(stored -> StoredConfiguration.parse(new String(stored, StandardCharsets.UTF_8)))
         .filter(stored -> stored.etcdData().isEmpty())
         .isPresent();
-  }
-
-  private static Optional<byte[]> regularFile(NodeShell node, String path) {
-    return Optional.of(path).filter(file -> RequiredCommand.isFile(node, file)).map(node::read);
   }
 
   private static void add(NodeShell node, String path, Map<String, byte[]> files) {

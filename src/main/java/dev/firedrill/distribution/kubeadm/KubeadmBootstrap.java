@@ -2,6 +2,7 @@ package dev.firedrill.distribution.kubeadm;
 
 import dev.firedrill.commandline.Kubeadm;
 import dev.firedrill.commandline.RequiredCommand;
+import dev.firedrill.commandline.SecretOutput;
 import dev.firedrill.distribution.Bootstrap;
 import dev.firedrill.distribution.JoinTicket;
 import dev.firedrill.model.Machine;
@@ -115,7 +116,7 @@ final class KubeadmBootstrap implements Bootstrap {
   }
 
   private static void init(NodeShell shell, UnaryOperator<String> configuration) {
-    String key = Secret.printedBy(shell, Kubeadm.certificateKey());
+    String key = SecretOutput.printedBy(shell, Kubeadm.certificateKey());
     configured(shell, configuration.apply(key), Kubeadm.init(CONFIGURATION).hiding(key));
     markJoined(shell);
   }
@@ -126,12 +127,12 @@ final class KubeadmBootstrap implements Bootstrap {
 
   @Override
   public JoinTicket issueTicket(NodeShell controlPlane, NodeRole role) {
-    String token = Secret.printedBy(controlPlane, Kubeadm.tokenCreate());
+    String token = SecretOutput.printedBy(controlPlane, Kubeadm.tokenCreate());
     String caHash = caHash(controlPlane.read(NodeFiles.on(controlPlane).pki() + "/ca.crt"));
     if (role == NodeRole.WORKER) {
       return new KubeadmTicket(token, caHash, "");
     }
-    String key = Secret.printedBy(controlPlane, Kubeadm.certificateKey());
+    String key = SecretOutput.printedBy(controlPlane, Kubeadm.certificateKey());
     String cluster = clusterConfiguration(controlPlane);
     configured(
         controlPlane,
@@ -218,7 +219,7 @@ final class KubeadmBootstrap implements Bootstrap {
   public List<String> namedFiles(NodeShell controlPlane) {
     return SavedSettings.PROGRAMS.stream()
         .flatMap(program -> StaticPod.find(controlPlane, program).stream())
-        .flatMap(NamedFiles::of)
+        .flatMap(pod -> NamedFiles.on(controlPlane, pod).keySet().stream())
         .toList();
   }
 

@@ -3,6 +3,7 @@ package dev.firedrill.distribution.kubeadm;
 import dev.firedrill.commandline.Crictl;
 import dev.firedrill.commandline.Kubeadm;
 import dev.firedrill.commandline.RequiredCommand;
+import dev.firedrill.commandline.SecretOutput;
 import dev.firedrill.commandline.UnexpectedContent;
 import dev.firedrill.distribution.Encryption;
 import dev.firedrill.ports.Command;
@@ -57,7 +58,7 @@ final class KubeadmEncryption implements Encryption {
   /** Uses a certificate key of kubeadm, because it consists of 32 random bytes. */
   @Override
   public byte[] generate(NodeShell controlPlane) {
-    String key = Secret.printedBy(controlPlane, Kubeadm.certificateKey());
+    String key = SecretOutput.printedBy(controlPlane, Kubeadm.certificateKey());
     return readingBy(Base64.getEncoder().encodeToString(HexFormat.of().parseHex(key)));
   }
 

@@ -4,6 +4,7 @@ import dev.firedrill.commandline.Crictl;
 import dev.firedrill.commandline.Etcd;
 import dev.firedrill.commandline.Kubectl;
 import dev.firedrill.commandline.RequiredCommand;
+import dev.firedrill.commandline.SecretOutput;
 import dev.firedrill.distribution.ScratchApi;
 import dev.firedrill.ports.Command;
 import dev.firedrill.ports.CommandResult;
@@ -75,7 +76,7 @@ final class KubeadmScratchApi implements ScratchApi {
 
   @Override
   public String get(NodeShell controlPlane, String path) {
-    return Secret.printedBy(controlPlane, Kubectl.raw(KubeadmFiles.ADMIN_CONF, SERVER, path));
+    return SecretOutput.printedBy(controlPlane, Kubectl.raw(KubeadmFiles.ADMIN_CONF, SERVER, path));
   }
 
   @Override

@@ -40,10 +40,6 @@ final class KubeadmSettings {
           "experimental-watch-progress-notify-interval",
           "pod-infra-container-image");
 
-  /** Settings of the kubelet that kubeadm finds out on each node. */
-  private static final List<String> OF_EACH_NODE =
-      List.of("containerRuntimeEndpoint", "resolvConf");
-
   private static final String SHARED = "the ConfigMap kubelet-config";
 
   private KubeadmSettings() {}
@@ -105,29 +101,15 @@ final class KubeadmSettings {
         .reduce((earlier, later) -> later);
   }
 
-  /** The settings in the file of this kubelet that differ from those which kubeadm writes there. */
-  static List<String> onlyOn(NodeShell node, KubernetesClient client) {
+  /** The file of this kubelet that kubeadm writes. */
+  static Optional<JsonNode> kubeletFile(NodeShell node) {
     String file = KubeadmFiles.KUBELET_CONFIGURATION;
-    Optional<JsonNode> shared =
-        data(client, "kubelet-config", "kubelet").map(yaml -> parse("kubelet", SHARED, yaml));
-    List<String> dropIns =
-        kubelet(node).stream()
-            .map(settings -> settings.place().replace(place(node, ""), ""))
-            .filter(path -> path.endsWith(".conf"))
-            .flatMap(path -> text(node, path).stream().map(yaml -> parse("kubelet", path, yaml)))
-            .flatMap(JsonNode::propertyStream)
-            .map(Map.Entry::getKey)
-            .toList();
-    return text(node, file).stream()
-        .flatMap(yaml -> parse("kubelet", place(node, file), yaml).properties().stream())
-        .filter(each -> !OF_EACH_NODE.contains(each.getKey()) && !dropIns.contains(each.getKey()))
-        .filter(
-            each ->
-                shared
-                    .filter(stored -> !stored.path(each.getKey()).equals(each.getValue()))
-                    .isPresent())
-        .map(each -> each.getKey() + ": " + each.getValue())
-        .toList();
+    return text(node, file).map(yaml -> parse("kubelet", place(node, file), yaml));
+  }
+
+  /** The configuration that all kubelets share. */
+  static Optional<JsonNode> sharedKubelet(KubernetesClient client) {
+    return data(client, "kubelet-config", "kubelet").map(yaml -> parse("kubelet", SHARED, yaml));
   }
 
   /** All flags with which the kubelet of that node starts. */

@@ -1,5 +1,6 @@
 package dev.firedrill.distribution.kubeadm;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.firedrill.commandline.Kubeadm;
 import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.commandline.Systemctl;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
 /** Upgrade as in "Upgrading kubeadm clusters" of the Kubernetes documentation. */
 final class KubeadmUpgrade implements Upgrade {
 
+  private static final String PATCHES = "/etc/kubernetes/firedrill-patches";
   private static final Pattern ACCEPTS_CGROUP_V1 =
       Pattern.compile("^failCgroupV1: false$", Pattern.MULTILINE);
 
@@ -96,9 +98,7 @@ final class KubeadmUpgrade implements Upgrade {
 
   @Override
   public List<UpgradeConflict> conflicts(KubernetesClient client, Version to) {
-    List<UpgradeConflict> found = new ArrayList<>(CoreDns.of(client).conflicts(to));
-    found.addAll(revertedObjects(client));
-    return found;
+    return CoreDns.of(client).conflicts(to);
   }
 
   @Override
@@ -150,11 +150,30 @@ final class KubeadmUpgrade implements Upgrade {
 
   private static void keepingSettings(NodeShell node, KubernetesClient client, Command upgrade) {
     StoredConfiguration stored = stored(client);
-    Command patched =
-        ManifestPatch.write(node, stored)
-            .map(folder -> Kubeadm.withPatches(upgrade, folder))
-            .orElse(upgrade);
+    Command patched = patched(upgrade, node, client, ManifestPatch.on(node, stored));
     AddOnSettings.keep(node, client, stored, () -> RequiredCommand.run(node, patched));
+  }
+
+  /** Writes the patches of a node, and names their folder in the command if there are any. */
+  private static Command patched(
+      Command upgrade, NodeShell node, KubernetesClient client, List<ManifestPatch> manifests) {
+    Map<String, JsonNode> patches = new TreeMap<>();
+    manifests.forEach(each -> patches.put(each.file(), each.json()));
+    KubeletDifference.of(node, client)
+        .map(KubeletDifference::kept)
+        .filter(kept -> !kept.isEmpty())
+        .ifPresent(kept -> patches.put("kubeletconfiguration+merge.json", kept));
+    if (patches.isEmpty()) {
+      return upgrade;
+    }
+    RequiredCommand.run(node, Command.of("rm", "-rf", PATCHES));
+    patches.forEach(
+        (name, patch) ->
+            RequiredCommand.writePrivate(
+                node,
+                PATCHES + "/" + name,
+                patch.toPrettyString().getBytes(StandardCharsets.UTF_8)));
+    return Kubeadm.withPatches(upgrade, PATCHES);
   }
 
   private static StoredConfiguration stored(KubernetesClient client) {
@@ -206,8 +225,8 @@ final class KubeadmUpgrade implements Upgrade {
   }
 
   @Override
-  public void applyToNode(NodeShell node) {
-    RequiredCommand.run(node, Kubeadm.upgradeNode(ignored(node)));
+  public void applyToNode(NodeShell node, KubernetesClient client) {
+    RequiredCommand.run(node, patched(Kubeadm.upgradeNode(ignored(node)), node, client, List.of()));
   }
 
   /**
@@ -252,8 +271,8 @@ final class KubeadmUpgrade implements Upgrade {
   }
 
   @Override
-  public List<String> replacedKubeletSettings(NodeShell node, KubernetesClient client) {
-    return KubeadmSettings.onlyOn(node, client);
+  public List<UpgradeConflict> kubeletSettings(NodeShell node, KubernetesClient client) {
+    return KubeletDifference.of(node, client).map(KubeletDifference::advice).orElse(List.of());
   }
 
   @Override

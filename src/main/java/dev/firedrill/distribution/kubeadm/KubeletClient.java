@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import dev.firedrill.commandline.Kubeadm;
 import dev.firedrill.commandline.RequiredCommand;
+import dev.firedrill.commandline.SecretOutput;
 import dev.firedrill.commandline.UnexpectedContent;
 import dev.firedrill.ports.NodeShell;
 import java.io.IOException;
@@ -42,7 +43,7 @@ final class KubeletClient {
             signer,
             CONFIGURATION,
             () ->
-                Secret.printedBy(
+                SecretOutput.printedBy(
                     signer,
                     Kubeadm.userKubeconfig(
                         "system:node:" + node.node(), "system:nodes", CONFIGURATION)));

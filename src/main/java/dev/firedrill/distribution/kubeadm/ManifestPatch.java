@@ -3,14 +3,10 @@ package dev.firedrill.distribution.kubeadm;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.firedrill.commandline.RequiredCommand;
-import dev.firedrill.ports.Command;
 import dev.firedrill.ports.NodeShell;
 import dev.firedrill.release.ComponentSettings;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -22,7 +18,6 @@ import java.util.stream.Stream;
  * kubeadm-config.
  */
 final class ManifestPatch {
-  private static final String FOLDER = "/etc/kubernetes/firedrill-patches";
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Map<String, String> OWN_CPU =
       Map.of("kube-apiserver", "250m", "kube-controller-manager", "200m");
@@ -127,20 +122,8 @@ final class ManifestPatch {
         .toList();
   }
 
-  /** Writes the patches of a node, and returns their folder; empty if the node needs none. */
-  static Optional<String> write(NodeShell node, StoredConfiguration stored) {
-    List<ManifestPatch> patches = on(node, stored);
-    if (patches.isEmpty()) {
-      return Optional.empty();
-    }
-    RequiredCommand.run(node, Command.of("rm", "-rf", FOLDER));
-    patches.forEach(
-        each ->
-            RequiredCommand.writePrivate(
-                node,
-                "%s/%s+strategic.json".formatted(FOLDER, each.program),
-                each.json().toPrettyString().getBytes(StandardCharsets.UTF_8)));
-    return Optional.of(FOLDER);
+  String file() {
+    return program + "+strategic.json";
   }
 
   JsonNode json() {

@@ -125,7 +125,7 @@ final class ManualFields {
                         "the binding " + name,
                         KEPT,
                         "the upgrade creates it again",
-                        Optional.of("upgrade with --revert-settings, and delete it again")));
+                        Optional.of("delete it again after the upgrade")));
     return Stream.concat(objects.stream().flatMap(each -> in(each).stream()), deleted).toList();
   }
 
@@ -175,7 +175,7 @@ final class ManualFields {
                 KEPT,
                 "the upgrade reverts " + String.join(", ", fields),
                 Optional.of(
-                    "save these settings, upgrade with --revert-settings, and apply them again")));
+                    "put additional permissions into your own role, or repeat the change after the upgrade")));
   }
 
   /** The volumes of a manifest, without kubeadm's own, in the form of {@code extraVolumes}. */

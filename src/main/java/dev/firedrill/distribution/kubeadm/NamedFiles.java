@@ -1,5 +1,7 @@
 package dev.firedrill.distribution.kubeadm;
 
+import dev.firedrill.commandline.RequiredCommand;
+import dev.firedrill.ports.NodeShell;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -40,6 +42,14 @@ final class NamedFiles {
     Map<String, byte[]> found = new LinkedHashMap<>();
     inContainer(pod).forEach(path -> follow(Path.of(path), pod, read, found));
     return found;
+  }
+
+  /** Reads them from the node. */
+  static Map<String, byte[]> on(NodeShell node, StaticPod pod) {
+    return read(
+        pod,
+        path ->
+            Optional.of(path).filter(file -> RequiredCommand.isFile(node, file)).map(node::read));
   }
 
   private static void follow(

@@ -25,8 +25,11 @@ record SavedSettings(Map<String, byte[]> files, Machine machine) {
         .map(path -> StaticPod.parse(path, files.get(path)));
   }
 
-  /** Writes the files that the flags name. */
+  /** Writes the files that the flags name, and the operator's own static pods. */
   void writeFiles(NodeShell node) {
+    files.keySet().stream()
+        .filter(StaticPod::isOther)
+        .forEach(path -> RequiredCommand.writePrivate(node, path, files.get(path)));
     pods()
         .map(pod -> NamedFiles.read(pod, path -> Optional.ofNullable(files.get(path))))
         .forEach(

@@ -203,9 +203,13 @@ record StaticPod(String file, Pod pod) {
     return node.run(Command.of("ls", KubeadmFiles.MANIFESTS))
         .stdout()
         .lines()
-        .filter(name -> !name.matches(COMPONENTS + "\\.yaml|\\..*"))
         .map(name -> KubeadmFiles.MANIFESTS + "/" + name)
-        .filter(file -> RequiredCommand.isFile(node, file))
+        .filter(file -> isOther(file) && RequiredCommand.isFile(node, file))
         .toList();
+  }
+
+  /** True for the path of such a manifest. */
+  static boolean isOther(String path) {
+    return path.matches(KubeadmFiles.MANIFESTS + "/(?!" + COMPONENTS + "\\.yaml$)[^./][^/]*");
   }
 }

@@ -46,16 +46,14 @@ final class DrainPreflight {
         client.pods().inAnyNamespace().list().getItems().stream()
             .filter(pod -> pod.getSpec().getNodeName() != null && !PodRemoval.isFinished(pod))
             .collect(Collectors.groupingBy(pod -> pod.getSpec().getNodeName()));
-    PinnedPods pinned = new PinnedPods(client, checks, nodes);
-    List<Pod> all = new ArrayList<>();
-    for (NodeName node : context.cluster().topology().nodes()) {
-      List<Pod> moved = moved(pods, node);
-      pinned.check(node.value(), moved);
-      all.addAll(moved);
-    }
+    List<NodeName> drained = context.cluster().topology().nodes();
+    List<Pod> all = drained.stream().flatMap(node -> moved(pods, node).stream()).toList();
     losses(all);
     unready(pods.values().stream().flatMap(List::stream).toList());
     new EvictionPreflight(context, checks).check(all);
+    // The dry runs have waited until new budgets are counted.
+    PinnedPods pinned = new PinnedPods(client, checks, nodes);
+    drained.forEach(node -> pinned.check(node.value(), moved(pods, node)));
     for (NodeName node : context.cluster().topology().workers()) {
       for (String resource : RESOURCES) {
         room(node, resource, nodes, pods);

@@ -1,14 +1,9 @@
 package dev.firedrill.operations.upgrade;
 
-import dev.firedrill.distribution.ReplacedFlag;
 import dev.firedrill.model.NodeName;
 import dev.firedrill.operations.core.Checks;
 import dev.firedrill.operations.core.OperationContext;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 
 /**
  * Finds what an upgrade reverts: flags that an operator wrote only into manifests, and add-ons that
@@ -24,22 +19,9 @@ final class ManifestPreflight {
     this.checks = checks;
   }
 
-  void check() {
+  void check(RevertedSettings reverted) {
     KubernetesClient client = context.cluster().kubernetes().client();
-    Map<ReplacedFlag, List<String>> nodes = new LinkedHashMap<>();
-    for (NodeName node : context.cluster().topology().controlPlanes()) {
-      context
-          .distribution()
-          .upgrade()
-          .replacedFlags(context.shell(node), client)
-          .forEach(flag -> nodes.computeIfAbsent(flag, any -> new ArrayList<>()).add(node.value()));
-      context
-          .distribution()
-          .upgrade()
-          .replacedFields(context.shell(node), client)
-          .forEach(field -> checks.conflict("settings", field.object() + " on " + node, field));
-    }
-    nodes.forEach(this::replaced);
+    reverted.check(context, checks);
     context
         .distribution()
         .upgrade()
@@ -86,40 +68,11 @@ final class ManifestPreflight {
                     prevention));
   }
 
-  private void replaced(ReplacedFlag flag, List<String> nodes) {
-    String object = "the manifests on " + String.join(", ", nodes);
-    String observed = "the upgrade " + flag;
-    if (flag.severe()) {
-      checks.check(
-          "flags",
-          object,
-          false,
-          "the same flags after the upgrade; write them into " + flag.configuration(),
-          observed);
-    } else {
-      checks.advise(
-          "flags",
-          object,
-          false,
-          "the same flags after the upgrade",
-          observed,
-          flag.before().isPresent()
-              ? "to keep the flag, write it into " + flag.configuration() + " first"
-              : "if you do not want the flag, remove it from " + flag.configuration() + " first");
-    }
-  }
-
   private void kubelet(NodeName node, KubernetesClient client) {
-    List<String> lost =
-        context.distribution().upgrade().replacedKubeletSettings(context.shell(node), client);
-    if (!lost.isEmpty()) {
-      checks.advise(
-          "settings of one kubelet",
-          "the kubelet on node " + node,
-          false,
-          "the same settings after the upgrade",
-          "the upgrade reverts " + String.join(", ", lost),
-          "to keep them, move them to a file in the --config-dir of this kubelet, or into the ConfigMap kubelet-config, first");
-    }
+    context
+        .distribution()
+        .upgrade()
+        .kubeletSettings(context.shell(node), client)
+        .forEach(found -> checks.conflict("settings of one kubelet", found.object(), found));
   }
 }

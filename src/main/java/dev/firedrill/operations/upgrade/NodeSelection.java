@@ -4,6 +4,8 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeSelector;
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
 import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Toleration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,17 @@ final class NodeSelection {
   /** True if the node has all these labels. */
   static boolean hasLabels(Node node, Map<String, String> wanted) {
     return labels(node).entrySet().containsAll(wanted.entrySet());
+  }
+
+  /** True if the pod has a toleration for the key of each taint that keeps pods away. */
+  static boolean tolerates(Pod pod, Node node) {
+    return node.getSpec().getTaints().stream()
+        .filter(taint -> !taint.getEffect().equals("PreferNoSchedule"))
+        .allMatch(
+            taint ->
+                pod.getSpec().getTolerations().stream()
+                    .map(Toleration::getKey)
+                    .anyMatch(key -> key == null || key.isEmpty() || key.equals(taint.getKey())));
   }
 
   /** True if the node matches one of the terms. */

@@ -12,18 +12,22 @@ import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeNodeAffinity;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the pods that can run on no other node while theirs is drained. Compares only labels of
- * nodes: {@code rehearse} also knows taints, free capacity and the other rules of the scheduler.
+ * Finds the pods that can run on no other node while theirs is drained. Compares only labels and
+ * taints: {@code rehearse} also knows free capacity and the other rules of the scheduler.
  */
 final class PinnedPods {
 
@@ -41,7 +45,7 @@ final class PinnedPods {
   /** A rule that the node of a pod must meet. */
   private record Rule(String name, Predicate<Node> met) {}
 
-  /** Gives advice about the pods of one node. */
+  /** Gives advice about the pods of one node, and fails if their budget would block its drain. */
   void check(String node, List<Pod> pods) {
     List<Node> others =
         nodes.stream()
@@ -49,14 +53,21 @@ final class PinnedPods {
             .filter(other -> !NodeObjects.isCordoned(other))
             .toList();
     List<String> pinned = new ArrayList<>();
+    List<Pod> pending = new ArrayList<>();
     for (Pod pod : pods) {
       if (DrainOptions.controller(pod).isEmpty()) {
         // Nothing creates it again.
         continue;
       }
       List<Rule> rules = rules(pod);
-      if (others.stream()
-          .noneMatch(other -> rules.stream().allMatch(rule -> rule.met.test(other)))) {
+      List<Node> fitting =
+          others.stream()
+              .filter(other -> rules.stream().allMatch(rule -> rule.met.test(other)))
+              .toList();
+      if (fitting.stream().noneMatch(other -> NodeSelection.tolerates(pod, other))) {
+        pending.add(pod);
+      }
+      if (fitting.isEmpty()) {
         List<String> names =
             rules.stream()
                 .filter(rule -> !others.stream().allMatch(rule.met))
@@ -72,7 +83,60 @@ final class PinnedPods {
           false,
           "another node that the pods can run on",
           "no other node can run " + String.join(", ", pinned),
-          "these pods are Pending while the node is drained, and a budget for several of them can then block the drain");
+          "these pods are Pending while the node is drained");
+    }
+    budgets(node, pending);
+  }
+
+  /** A dry run answers for the first eviction. The next one waits for a replacement. */
+  private void budgets(String node, List<Pod> pending) {
+    Map<String, List<String>> ready = new TreeMap<>();
+    pending.stream()
+        .filter(Readiness::isPodReady)
+        .forEach(
+            pod ->
+                ready
+                    .computeIfAbsent(pod.getMetadata().getNamespace(), any -> new ArrayList<>())
+                    .add(PodRemoval.name(pod)));
+    ready.values().removeIf(names -> names.size() < 2);
+    ready.forEach(
+        (namespace, names) ->
+            client
+                .policy()
+                .v1()
+                .podDisruptionBudget()
+                .inNamespace(namespace)
+                .list()
+                .getItems()
+                .stream()
+                .filter(
+                    budget -> budget.getSpec().getSelector() != null && budget.getStatus() != null)
+                .forEach(budget -> budget(node, budget, names)));
+  }
+
+  private void budget(String node, PodDisruptionBudget budget, List<String> pending) {
+    String namespace = budget.getMetadata().getNamespace();
+    List<String> covered =
+        client
+            .pods()
+            .inNamespace(namespace)
+            .withLabelSelector(budget.getSpec().getSelector())
+            .list()
+            .getItems()
+            .stream()
+            .map(PodRemoval::name)
+            .filter(pending::contains)
+            .toList();
+    int allowed = Objects.requireNonNullElse(budget.getStatus().getDisruptionsAllowed(), 0);
+    if (allowed > 0 && covered.size() > allowed) {
+      checks.check(
+          "disruption budget",
+          "%s/%s".formatted(namespace, budget.getMetadata().getName()),
+          false,
+          "another node for these pods, or a budget that permits %d evictions"
+              .formatted(covered.size()),
+          "a drain of node %s that cannot end: no other node can run %s, and the budget permits %d"
+              .formatted(node, covered, allowed));
     }
   }
 

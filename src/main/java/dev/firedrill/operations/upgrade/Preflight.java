@@ -22,12 +22,28 @@ import java.util.List;
  * @param backupWithin the maximum age of the newest verified snapshot of etcd; {@link #ANY_BACKUP}
  *     skips this check
  * @param drains the losses that the drains of the upgrade may cause
+ * @param reverted whether the upgrade may revert settings of the operator
  */
-public record Preflight(Version to, Version destination, Duration backupWithin, DrainOptions drains)
+public record Preflight(
+    Version to,
+    Version destination,
+    Duration backupWithin,
+    DrainOptions drains,
+    RevertedSettings reverted)
     implements Operation {
 
   /** Skips the check of the backups. */
   public static final Duration ANY_BACKUP = Duration.ZERO;
+
+  /** A preflight that permits reverted settings, so that a rehearsal shows what they cause. */
+  public Preflight(Version to, Version destination, Duration backupWithin, DrainOptions drains) {
+    this(to, destination, backupWithin, drains, RevertedSettings.PERMITTED);
+  }
+
+  /** The same preflight, with that rule for reverted settings. */
+  public Preflight with(RevertedSettings rule) {
+    return new Preflight(to, destination, backupWithin, drains, rule);
+  }
 
   @Override
   public List<String> changes() {
@@ -42,7 +58,7 @@ public record Preflight(Version to, Version destination, Duration backupWithin, 
     NodeClocks.of(context, context.cluster().topology().machineNames())
         .check(context, checks, NodeClocks.LIMIT);
     new EtcdPreflight(context, checks).check();
-    new ManifestPreflight(context, checks).check();
+    new ManifestPreflight(context, checks).check(reverted);
     new DrainPreflight(context, checks, drains).check();
     new DeprecatedApiPreflight(context, checks, to, destination).check();
     ReleasePreflight release = new ReleasePreflight(context, checks, to, destination);

@@ -35,7 +35,7 @@ public record UpgradeWorker(NodeName name, Version to) implements Operation {
     context.cluster().releases().loadImages(name, to);
     context.cluster().releases().install(name, upgrade.installer(), to);
     NodeUpgrade.awaitAllowed(context, name);
-    upgrade.applyToNode(context.shell(name));
+    upgrade.applyToNode(context.shell(name), context.cluster().kubernetes().client());
     return "node " + name + " has the configuration of " + to;
   }
 }

@@ -22,7 +22,6 @@ import dev.firedrill.run.CommandRefused;
 import dev.firedrill.run.ExitCode;
 import dev.firedrill.run.ScratchRun;
 import dev.firedrill.scenario.InventoryFile;
-import dev.firedrill.verdict.Outcome;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -218,27 +217,6 @@ public record InventoryCluster(SshCluster cluster, Distribution distribution)
         throw e;
       }
       return datastore(cluster, distribution, nodes.subList(1, nodes.size()));
-    }
-  }
-
-  /** The settings of control plane, kubelets and roles that an upgrade would revert. */
-  public List<String> revertedSettings() {
-    return RevertedSettings.of(cluster, distribution.upgrade());
-  }
-
-  /**
-   * Compares the settings with what an upgrade writes.
-   *
-   * @throws CommandRefused with each setting that the upgrade would revert
-   */
-  public void requireSettingsKept() {
-    List<String> lost = revertedSettings();
-    if (!lost.isEmpty()) {
-      throw new CommandRefused(
-          List.of(
-              String.join("; ", lost)
-                  + ". Next: \"firedrill preflight\" says how to keep each of them. To upgrade anyway, add --revert-settings, and repeat your changes afterwards"),
-          Outcome.FAIL.exitCode());
     }
   }
 

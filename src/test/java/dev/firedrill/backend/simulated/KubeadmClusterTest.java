@@ -157,7 +157,7 @@ class KubeadmClusterTest {
     assertThat(versions(SECOND)).containsOnly("v1.29.4");
     assertThat(proxyImage()).endsWith(":v1.29.4");
     haveRelease(SECOND);
-    upgrade.applyToNode(shell(SECOND));
+    upgrade.applyToNode(shell(SECOND), cluster.kubernetes().client());
     assertThat(versions(SECOND)).containsOnly("v1.30.4");
     assertThat(proxyImage()).endsWith(":v1.30.4");
     assertThat(upgrade.notYet(shell(SECOND))).isEmpty();
@@ -198,7 +198,7 @@ class KubeadmClusterTest {
     join(WORKER);
     installNetwork();
     haveRelease(WORKER);
-    kubeadm.upgrade().applyToNode(shell(WORKER));
+    kubeadm.upgrade().applyToNode(shell(WORKER), cluster.kubernetes().client());
     assertThatThrownBy(
             () -> kubeadm.upgrade().applyToFirst(shell(FIRST), cluster.kubernetes().client(), NEW))
         .isInstanceOf(CommandFailed.class)

@@ -25,14 +25,14 @@ class K3sUpgradeTest {
   @Test
   void a_server_restarts_if_another_release_is_installed() {
     shell.answering("/usr/local/bin/k3s --version", NEW);
-    new K3sUpgrade(Flavor.K3S).applyToNode(shell);
+    new K3sUpgrade(Flavor.K3S).applyToNode(shell, null);
     assertThat(shell.lines()).contains("systemctl restart k3s");
   }
 
   @Test
   void a_server_with_the_installed_release_does_not_restart() {
     shell.answering("/usr/local/bin/k3s --version", OLD);
-    new K3sUpgrade(Flavor.K3S).applyToNode(shell);
+    new K3sUpgrade(Flavor.K3S).applyToNode(shell, null);
     assertThat(shell.lines()).noneMatch(line -> line.startsWith("systemctl restart"));
   }
 

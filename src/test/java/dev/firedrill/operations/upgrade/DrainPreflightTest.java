@@ -126,6 +126,18 @@ class DrainPreflightTest {
   }
 
   @Test
+  void a_budget_for_pods_that_can_run_on_one_node_only_fails() {
+    label(DrainGround.WORKER);
+    ground.deploy("db", 2, ON_WORKER);
+    ground.budget("db", "db", "minAvailable: 1");
+    assertThatThrownBy(this::checked)
+        .hasMessageContaining("a drain of node worker-1 that cannot end");
+
+    label(new NodeName("worker-2"));
+    assertThat(checked()).endsWith("checks passed");
+  }
+
+  @Test
   void a_pod_that_can_run_on_one_node_only_is_advice() {
     label(DrainGround.WORKER);
     String pod = PodRemoval.name(ground.deploy("db", 1, ON_WORKER).get(0));

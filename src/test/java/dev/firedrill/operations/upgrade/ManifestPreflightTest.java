@@ -59,7 +59,7 @@ class ManifestPreflightTest {
   private String checked() {
     OperationContext context = SimulatedGround.on(cluster, folder);
     Checks checks = new Checks(context);
-    new ManifestPreflight(context, checks).check();
+    new ManifestPreflight(context, checks).check(RevertedSettings.PERMITTED);
     return checks.conclude("preflight", "repair them");
   }
 
@@ -168,14 +168,14 @@ class ManifestPreflightTest {
   }
 
   @Test
-  void settings_that_only_one_kubelet_has_are_advice() {
-    String file = "/var/lib/kubelet/config.yaml";
-    shell()
-        .write(
-            file,
-            (new String(shell().read(file), UTF_8) + "\nmaxPods: 200\n").getBytes(UTF_8),
-            "0600");
-    assertThat(checked()).contains("the kubelet on node cp-1: the upgrade reverts maxPods: 200;");
+  void a_flag_that_would_be_lost_fails_unless_it_is_permitted() {
+    OperationContext context = SimulatedGround.on(cluster, folder);
+    assertThat(RevertedSettings.REFUSED.run(context)).isEqualTo("0 checks passed");
+    edit("kube-apiserver", "--secure-port=6443", "--secure-port=6443\n    - --profiling=false");
+    assertThatThrownBy(() -> RevertedSettings.REFUSED.run(context))
+        .hasMessageContaining("removes --profiling=false")
+        .hasMessageContaining("--revert-settings");
+    assertThat(RevertedSettings.PERMITTED.run(context)).contains("advice:", "--profiling=false");
   }
 
   @Test

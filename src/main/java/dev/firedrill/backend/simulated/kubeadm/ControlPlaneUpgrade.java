@@ -1,7 +1,10 @@
 package dev.firedrill.backend.simulated.kubeadm;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.firedrill.backend.simulated.api.store.ObjectMerge;
 import dev.firedrill.model.Version;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -107,7 +110,23 @@ final class ControlPlaneUpgrade {
     session.say(
         "[%s] Backing up kubelet config file to /etc/kubernetes/tmp/kubeadm-kubelet-config/config.yaml",
         prefix);
-    KubeletStart.writeConfiguration(session, yaml);
+    KubeletStart.writeConfiguration(session, patched(session, yaml));
     KubeletStart.removeFlags(session);
+  }
+
+  /** Of the files in {@code --patches}, only a merge patch for the kubelet is simulated. */
+  private static String patched(Session session, String yaml) {
+    return session.argv().stream()
+        .filter(argument -> argument.startsWith("--patches="))
+        .map(argument -> argument.split("=", 2)[1] + "/kubeletconfiguration+merge.json")
+        .filter(session.files()::exists)
+        .findFirst()
+        .map(file -> ObjectMerge.mergePatch(tree(yaml), tree(session.text(file))))
+        .map(Documents::yaml)
+        .orElse(yaml);
+  }
+
+  private static JsonNode tree(String yaml) {
+    return Serialization.unmarshal(yaml, JsonNode.class);
   }
 }
