@@ -26,8 +26,8 @@ public interface ExternalEtcd {
   void connect(NodeShell member, NodeShell controlPlane);
 
   /**
-   * Configures the member for the installed release, and restarts it. The flags that an operator
-   * chose stay.
+   * Configures the member for the installed release, and restarts it. Everything else in its
+   * manifest stays.
    */
   void upgrade(NodeShell shell, Machine machine);
 }

@@ -9,6 +9,7 @@ import dev.firedrill.ports.NodeUnreachable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The machines with the keys of the certificate authorities (CAs): a control plane node, and with
@@ -30,6 +31,19 @@ public record Signers(List<NodeShell> machines) {
     List<NodeShell> machines = new ArrayList<>(List.of(shells.apply(controlPlane)));
     topology.externalEtcd().forEach(node -> machines.add(shells.apply(node)));
     return new Signers(machines);
+  }
+
+  /** These machines, and then all control plane nodes. */
+  public Signers orAny(Topology topology, Function<NodeName, NodeShell> shells) {
+    return new Signers(
+        Stream.concat(machines.stream(), topology.controlPlanes().stream().map(shells)).toList());
+  }
+
+  /** The files that none of the machines has. */
+  public List<String> missing(List<String> files) {
+    return files.stream()
+        .filter(file -> machines.stream().noneMatch(each -> has(each, file)))
+        .toList();
   }
 
   /** The first machine that has this file; the control plane node if none has it. */

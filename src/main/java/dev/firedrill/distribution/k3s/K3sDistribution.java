@@ -62,16 +62,26 @@ public final class K3sDistribution implements Distribution {
   @Override
   public void requireSupported(NodeShell server) {
     String usual = String.valueOf(Topology.API_PORT);
-    String port = flavor.options(server).value("https-listen-port").orElse(usual);
+    K3sOptions options = flavor.options(server);
+    String port = options.value("https-listen-port").orElse(usual);
     if (!port.equals(usual)) {
-      throw UnexpectedContent.on(
-          server.node(),
-          "the options of " + flavor,
-          "the port " + usual,
-          "https-listen-port %s, which Firedrill does not support".formatted(port),
-          "use the tools of %s; \"firedrill rehearse\" works with this cluster too"
-              .formatted(flavor));
+      throw unsupported(server, "the port " + usual, "https-listen-port " + port);
     }
+    for (String option : List.of("disable-etcd", "disable-apiserver", "disable-agent")) {
+      if (options.value(option).filter("true"::equals).isPresent()) {
+        throw unsupported(server, "a server with etcd, an API server and a kubelet", option);
+      }
+    }
+  }
+
+  private UnexpectedContent unsupported(NodeShell server, String expected, String option) {
+    return UnexpectedContent.on(
+        server.node(),
+        "the options of " + flavor,
+        expected,
+        option + ", which Firedrill does not support",
+        "use the tools of %s; \"firedrill rehearse\" works with this cluster too"
+            .formatted(flavor));
   }
 
   @Override

@@ -28,7 +28,9 @@ final class KubeadmEtcdNode implements EtcdNode {
 
   @Override
   public String memberName(NodeShell controlPlane) {
-    return controlPlane.node().value();
+    return StaticPod.find(controlPlane, NodeFiles.ETCD)
+        .flatMap(pod -> pod.flag("name"))
+        .orElse(controlPlane.node().value());
   }
 
   @Override

@@ -8,11 +8,18 @@ import dev.firedrill.distribution.Signers;
 import dev.firedrill.model.Machine;
 import dev.firedrill.model.NodeRole;
 import dev.firedrill.ports.NodeShell;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * etcd as in "Set up a High Availability etcd Cluster with kubeadm" of the Kubernetes
@@ -70,23 +77,17 @@ final class KubeadmExternalEtcd implements ExternalEtcd {
       """
           .formatted(KubeadmFiles.KUBELET_CONFIGURATION);
 
-  /**
-   * Flags that kubeadm writes for each version of etcd, and paths in the container, which kubeadm
-   * derives from the folders on the node.
-   */
-  private static final Set<String> OF_KUBEADM =
-      Set.of(
-          "cert-file",
-          "data-dir",
-          "key-file",
-          "peer-cert-file",
-          "peer-key-file",
-          "peer-trusted-ca-file",
-          "trusted-ca-file",
-          "experimental-initial-corrupt-check",
-          "experimental-watch-progress-notify-interval",
-          "feature-gates",
-          "watch-progress-notify-interval");
+  /** The flags that kubeadm writes depending on the version of etcd. */
+  private static final Pattern OF_VERSION =
+      Pattern.compile(
+          "--(experimental-initial-corrupt-check=.*|experimental-watch-progress-notify-interval=.*"
+              + "|feature-gates=InitialCorruptCheck=true|watch-progress-notify-interval=5s)");
+
+  /** The image of etcd from Kubernetes, in any registry. */
+  private static final Pattern IMAGE = Pattern.compile("(.*/etcd):[\\d.]+-\\d+");
+
+  /** The manifest of the operator while kubeadm replaces it. */
+  private static final String BEFORE = KubeadmFiles.KUBERNETES + "/firedrill-etcd-before.yaml";
 
   /** An interrupted installation leaves the kubelet stopped. */
   @Override
@@ -140,16 +141,46 @@ final class KubeadmExternalEtcd implements ExternalEtcd {
 
   @Override
   public void upgrade(NodeShell shell, Machine machine) {
-    Map<String, String> flags = new TreeMap<>(StaticPod.require(shell, NodeFiles.ETCD).flags());
-    flags.keySet().removeAll(OF_KUBEADM);
-    String configuration = member(shell, machine, flags);
+    if (!RequiredCommand.exists(shell, BEFORE)) {
+      shell.write(BEFORE, shell.read(StaticPod.require(shell, NodeFiles.ETCD).file()), "0600");
+    }
     // Otherwise the old kubelet restarts the member too.
     RequiredCommand.run(shell, Systemctl.stop("kubelet"));
     configured(
         shell,
-        configuration,
+        member(shell, machine, Map.of()),
         () -> RequiredCommand.run(shell, Kubeadm.initPhase(CONFIGURATION, "etcd", "local")));
+    StaticPod written = StaticPod.require(shell, NodeFiles.ETCD);
+    Pod upgraded = upgraded(StaticPod.parse(BEFORE, shell.read(BEFORE)), written);
+    shell.write(
+        written.file(), Serialization.asYaml(upgraded).getBytes(StandardCharsets.UTF_8), "0600");
+    RequiredCommand.run(shell, RequiredCommand.remove(BEFORE));
     RequiredCommand.run(shell, Systemctl.restart("kubelet"));
+  }
+
+  /** The pod of the operator, with the version that kubeadm wrote and the flags of that version. */
+  static Pod upgraded(StaticPod before, StaticPod written) {
+    Container etcd = before.container();
+    String image = written.container().getImage();
+    Matcher own = IMAGE.matcher(etcd.getImage());
+    Predicate<String> ofVersion = OF_VERSION.asMatchPredicate();
+    List<String> kept =
+        Stream.concat(etcd.getCommand().stream(), etcd.getArgs().stream())
+            .filter(ofVersion.negate())
+            .toList();
+    Stream<String> added =
+        written.container().getCommand().stream()
+            .filter(ofVersion)
+            .filter(flag -> kept.stream().noneMatch(each -> each.startsWith(flag.split("=")[0])));
+    return new PodBuilder(before.pod())
+        .editSpec()
+        .editFirstContainer()
+        .withImage(own.matches() ? own.group(1) + image.substring(image.lastIndexOf(':')) : image)
+        .withCommand(Stream.concat(kept.stream(), added).toList())
+        .withArgs(List.of())
+        .endContainer()
+        .endSpec()
+        .build();
   }
 
   /** Creates certificates for a temporary etcd on that node, with their own CA. */

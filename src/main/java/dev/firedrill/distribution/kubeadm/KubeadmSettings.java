@@ -47,7 +47,7 @@ final class KubeadmSettings {
   /** The settings in the files of a node. */
   static List<ComponentSettings> on(NodeShell node, NodeRole role) {
     List<ComponentSettings> found = new ArrayList<>();
-    for (String program : role == NodeRole.CONTROL_PLANE ? STATIC_PODS : List.<String>of()) {
+    for (String program : role == NodeRole.WORKER ? List.<String>of() : STATIC_PODS) {
       StaticPod.find(node, program)
           .ifPresent(
               pod ->

@@ -69,7 +69,13 @@ final class ManifestPatch {
 
   private void container(ObjectNode main, StoredConfiguration stored) {
     JsonNode name = main.get("name");
-    main.remove(List.of("name", "command", "args", "image", "imagePullPolicy", "volumeMounts"));
+    main.remove(List.of("name", "command", "args", "image", "imagePullPolicy"));
+    // kubeadm-config has no extraVolumes for etcd.
+    main.withArray("volumeMounts")
+        .removeIf(
+            each ->
+                !program.equals(NodeFiles.ETCD)
+                    || each.path("name").asText().matches(ManualFields.OWN_VOLUMES));
     main.withArray("ports").removeIf(each -> each.path("name").asText().equals("probe-port"));
     List<String> variables = stored.extra(program, "extraEnvs", "name");
     main.withArray("env").removeIf(each -> variables.contains(each.path("name").asText()));

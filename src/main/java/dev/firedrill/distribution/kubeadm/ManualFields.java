@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 final class ManualFields {
 
   /** From {@code getHostPathVolumesForTheControlPlane} and {@code GetEtcdPodSpec} in kubeadm. */
-  private static final String OWN_VOLUMES =
+  static final String OWN_VOLUMES =
       "k8s-certs|ca-certs|etc-pki.*|.*-ca-certificates|kubeconfig|flexvolume-dir|etcd-data|etcd-certs(-\\d+)?";
 
   static final String OWN_MANAGERS = "kubeadm|kube-controller-manager";
@@ -46,6 +46,7 @@ final class ManualFields {
   /** What the upgrade of that node removes from its manifests. */
   static List<UpgradeConflict> on(NodeShell node, StoredConfiguration stored) {
     return stored.settings().stream()
+        .filter(kept -> !kept.program().equals(NodeFiles.ETCD))
         .flatMap(
             kept ->
                 StaticPod.find(node, kept.program()).stream()

@@ -27,10 +27,10 @@ public record BackUpPki() implements Operation {
     NodeName first = WorkingControlPlane.of(context);
     NodeShell shell = context.shell(first);
     BackupWriter taken = new BackupWriter(context, BackupPart.PKI, shell);
-    List<String> elsewhere = context.distribution().backup().keptElsewhere(shell);
+    List<String> elsewhere = MachinePki.external(context, first);
     List<String> files = new ArrayList<>(context.distribution().backup().identity(shell));
     files.removeAll(elsewhere);
-    Signers signers = Signers.of(context.cluster().topology(), first, context::shell);
+    Signers signers = MachinePki.holders(context, first);
     for (String path : files) {
       byte[] content = signers.with(path).read(path);
       if (content.length == 0) {

@@ -186,7 +186,7 @@ final class BackupSetChecks {
       try {
         Backup backup = context.distribution().backup();
         List<String> files = new ArrayList<>(backup.identity(context.shell(node)));
-        files.removeAll(backup.keptElsewhere(context.shell(node)));
+        files.removeAll(MachinePki.external(context, node));
         return files;
       } catch (NodeUnreachable | CommandTimedOut unreachable) {
         last = unreachable;

@@ -1,6 +1,8 @@
 package dev.firedrill.operations.backup;
 
+import dev.firedrill.distribution.Signers;
 import dev.firedrill.model.NodeName;
+import dev.firedrill.model.Topology;
 import dev.firedrill.operations.core.OperationContext;
 import java.util.List;
 import java.util.Set;
@@ -23,5 +25,17 @@ public final class MachinePki {
     Set<String> etcd =
         Set.copyOf(context.distribution().backup().etcdAuthority(context.shell(node)));
     return all.stream().filter(path -> etcd.contains(path) == external.contains(node)).toList();
+  }
+
+  /** The machines that can have a key: that control plane node first. */
+  static Signers holders(OperationContext context, NodeName first) {
+    Topology topology = context.cluster().topology();
+    return Signers.of(topology, first, context::shell).orAny(topology, context::shell);
+  }
+
+  /** The keys of CAs that are missing on that control plane node and on all others. */
+  public static List<String> external(OperationContext context, NodeName node) {
+    return holders(context, node)
+        .missing(context.distribution().backup().keptElsewhere(context.shell(node)));
   }
 }

@@ -34,5 +34,14 @@ final class EtcdPreflight {
         "they tolerate the loss of %d, like %d members; add one, or remove one"
             .formatted((members - 1) / 2, members - 1));
     checks.etcdAnswers(context, nodes);
+    for (NodeName machine : context.cluster().topology().externalEtcd()) {
+      boolean runs = context.distribution().externalEtcd().isInstalled(context.shell(machine));
+      checks.check(
+          "kubelet",
+          "machine " + machine,
+          runs,
+          "an active kubelet, which restarts etcd",
+          runs ? "active" : "not active");
+    }
   }
 }

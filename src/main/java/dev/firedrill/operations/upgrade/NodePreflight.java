@@ -3,6 +3,7 @@ package dev.firedrill.operations.upgrade;
 import dev.firedrill.distribution.NodeCertificate;
 import dev.firedrill.model.Machine;
 import dev.firedrill.model.NodeRole;
+import dev.firedrill.operations.backup.MachinePki;
 import dev.firedrill.operations.cluster.SystemDaemonSets;
 import dev.firedrill.operations.cluster.SystemPods;
 import dev.firedrill.operations.core.Checks;
@@ -141,7 +142,9 @@ final class NodePreflight {
           "the keys of all CAs",
           "without %s, the upgrade does not renew the certificates of that CA"
               .formatted(String.join(", ", keys)),
-          "let your external CA renew them before they expire");
+          MachinePki.external(context, machine.name()).isEmpty()
+              ? "copy these keys from the other control plane nodes first"
+              : "let your external CA renew them before they expire");
     }
   }
 

@@ -37,7 +37,8 @@ public record UpgradeEtcd(NodeName name, Version to) implements Operation {
   @Override
   public List<String> changes() {
     return List.of(
-        "the etcd member on machine %s restarts with the version for %s".formatted(name, to),
+        "the etcd member on machine %s restarts with the version for %s; its certificates are not renewed"
+            .formatted(name, to),
         "the kubelet on machine " + name + " is replaced by " + to);
   }
 

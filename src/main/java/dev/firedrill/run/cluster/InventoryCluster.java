@@ -75,19 +75,16 @@ public record InventoryCluster(SshCluster cluster, Distribution distribution)
    * The API server does not know the machines of external etcd, so the inventory must list them.
    */
   private static void requireEtcd(InventoryCluster listed) {
-    if (!listed.cluster().topology().externalEtcd().isEmpty()) {
-      return;
-    }
     List<String> urls;
     try {
       urls = listed.distribution().upgrade().externalEtcd(listed.cluster().kubernetes().client());
     } catch (KubernetesClientException noAnswer) {
       return;
     }
-    if (!urls.isEmpty()) {
+    if (urls.size() > listed.cluster().topology().externalEtcd().size()) {
       throw new CommandRefused(
           List.of(
-              "cluster %s: etcd runs on other machines: %s. Next: add them to \"nodes\" in the inventory, with \"role: etcd\""
+              "cluster %s: etcd runs on other machines: %s. Next: add them all to \"nodes\" in the inventory, with \"role: etcd\""
                   .formatted(listed.name(), urls)));
     }
   }

@@ -104,4 +104,11 @@ class K3sOptionsTest {
     assertThatThrownBy(() -> k3s.requireSupported(shell))
         .hasMessageContaining("https-listen-port 7443, which Firedrill does not support");
   }
+
+  @Test
+  void a_server_without_etcd_is_refused() {
+    file(Flavor.K3S.config(), "disable-etcd: true\n");
+    assertThatThrownBy(() -> new K3sDistribution().requireSupported(shell))
+        .hasMessageContaining("disable-etcd, which Firedrill does not support");
+  }
 }

@@ -26,6 +26,10 @@ import dev.firedrill.operations.upgrade.UpgradeEtcd;
 import dev.firedrill.ports.Command;
 import dev.firedrill.ports.NodeShell;
 import dev.firedrill.scenario.TopologyFile;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -148,5 +152,37 @@ class ExternalEtcdTest {
         .contains("--quota-backend-bytes=1073741824");
     assertThatThrownBy(() -> run(new UpgradeEtcd(FIRST, newer)))
         .hasMessageContaining("expected a machine with the role etcd");
+  }
+
+  @Test
+  void an_upgrade_keeps_the_manifest_of_the_operator() {
+    run(new InitialiseEtcd());
+    String file = "/etc/kubernetes/manifests/etcd.yaml";
+    Pod pod = Serialization.unmarshal(text(MEMBER, file), Pod.class);
+    Container etcd = pod.getSpec().getContainers().get(0);
+    etcd.getEnv().add(new EnvVar("ETCD_AUTO_COMPACTION_RETENTION", "8", null));
+    etcd.getCommand().replaceAll(flag -> flag.replace("--name=etcd-2", "--name=infra1"));
+    etcd.setImage("mirror.example.org/etcd:3.5.1-0");
+    cluster
+        .shell(MEMBER)
+        .write(file, Serialization.asYaml(pod).getBytes(StandardCharsets.UTF_8), "0600");
+
+    KubeadmDistribution kubeadm = new KubeadmDistribution();
+    kubeadm.externalEtcd().upgrade(cluster.shell(MEMBER), topology.machine(MEMBER));
+    assertThat(text(MEMBER, file))
+        .contains("ETCD_AUTO_COMPACTION_RETENTION", "mirror.example.org/etcd:3.6.");
+    assertThat(kubeadm.etcd().memberName(cluster.shell(MEMBER))).isEqualTo("infra1");
+  }
+
+  @Test
+  void the_backup_takes_a_key_that_only_another_control_plane_node_has() {
+    run(new InitialiseEtcd());
+    run(new InitialiseControlPlane(FIRST, VERSION));
+    String key = "/etc/kubernetes/pki/ca.key";
+    cluster.shell(new NodeName("cp-2")).run(Command.of("mkdir", "-p", "/etc/kubernetes/pki"));
+    cluster.shell(new NodeName("cp-2")).write(key, cluster.shell(FIRST).read(key), "0600");
+    cluster.shell(FIRST).run(Command.of("rm", "-f", key));
+    run(new BackUpEtcd());
+    assertThat(run(new BackUpPki())).contains("8 files").doesNotContain("external");
   }
 }
