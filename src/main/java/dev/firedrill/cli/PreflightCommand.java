@@ -63,7 +63,7 @@ final class PreflightCommand implements Callable<Integer> {
     try (InventoryCluster operated = inventory.open()) {
       operated.requireOwnRelease(version);
       OperationResult result = preflight(operated, version, within);
-      if (result.done()) {
+      if (result.done() || operated.missesNodes()) {
         operated.requireAllNodes();
       }
       return output.end(result);

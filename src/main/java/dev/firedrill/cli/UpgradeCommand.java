@@ -12,6 +12,7 @@ import dev.firedrill.operations.core.Operation;
 import dev.firedrill.operations.node.DrainOptions;
 import dev.firedrill.operations.upgrade.Preflight;
 import dev.firedrill.operations.upgrade.RevertedSettings;
+import dev.firedrill.ports.ErrorSummary;
 import dev.firedrill.ports.KubernetesAccess;
 import dev.firedrill.report.folder.RunFolder;
 import dev.firedrill.run.CommandRefused;
@@ -254,7 +255,7 @@ final class UpgradeCommand implements Callable<Integer> {
       throw new CommandRefused(
           List.of(
               "cluster %s: cannot read the version of the API servers on %s: %s"
-                  .formatted(operated.name(), nodes, e.getMessage())),
+                  .formatted(operated.name(), nodes, ErrorSummary.of(e))),
           ExitCode.INCONCLUSIVE);
     }
   }

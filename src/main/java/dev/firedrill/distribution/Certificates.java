@@ -3,6 +3,7 @@ package dev.firedrill.distribution;
 import dev.firedrill.model.NodeRole;
 import dev.firedrill.ports.NodeShell;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -75,4 +76,9 @@ public interface Certificates {
    * administrator's. The client certificates in these files do not change.
    */
   void trustAuthority(NodeShell node, NodeRole role, byte[] certificate);
+
+  /** Advice if an upgrade replaces this certificate by one that expires earlier. */
+  default Optional<UpgradeConflict> shortenedByUpgrade(NodeCertificate certificate, Instant now) {
+    return Optional.empty();
+  }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.firedrill.backend.simulated.SimulatedCluster;
 import dev.firedrill.backend.simulated.kernel.Simulation;
+import dev.firedrill.commandline.CertificateReissue;
 import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.distribution.kubeadm.KubeadmDistribution;
 import dev.firedrill.model.NodeName;
@@ -198,5 +199,24 @@ class CustomizedClusterTest {
     String kind = "kind: KubeletConfiguration";
     replace("/var/lib/kubelet/config.yaml", kind, kind + "\n" + setting);
     assertThat(certificates()).contains(file).doesNotContain("/var/lib/kubelet/pki/kubelet.crt");
+  }
+
+  @Test
+  void preflight_names_a_certificate_that_the_upgrade_shortens() {
+    Version to = Version.parse("v1.37.3");
+    Preflight preflight = new Preflight(to, to, Preflight.ANY_BACKUP, DrainOptions.NONE);
+    String pki = "/etc/kubernetes/pki/";
+    // The worker has not joined, so preflight fails.
+    assertThatThrownBy(() -> preflight.run(context))
+        .hasMessageNotContaining("certificateValidityPeriod");
+    String longer =
+        new CertificateReissue(shell().read(pki + "ca.crt"), shell().read(pki + "ca.key"))
+            .of(
+                shell().read(pki + "apiserver.crt"),
+                context.now(),
+                context.now().plus(Duration.ofDays(3000)));
+    shell().write(pki + "apiserver.crt", longer.getBytes(US_ASCII), "0644");
+    assertThatThrownBy(() -> preflight.run(context))
+        .hasMessageContaining("certificateValidityPeriod");
   }
 }

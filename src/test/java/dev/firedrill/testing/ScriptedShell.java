@@ -15,6 +15,7 @@ import java.util.Map;
 /** A machine of which a test says what it answers and which files it has; it keeps what was run. */
 public final class ScriptedShell implements NodeShell {
 
+  private int exitCode = 1;
   private final Map<String, String> answers = new HashMap<>();
   private final Map<String, byte[]> files = new HashMap<>();
   private final List<String> lines = new ArrayList<>();
@@ -87,9 +88,9 @@ public final class ScriptedShell implements NodeShell {
     heldAt.put(line, Map.copyOf(files));
     argvs.add(command.argv());
     if (line.equals(refusedLine) || !refused.isEmpty() && line.startsWith(refused)) {
-      return new CommandResult(1, "", refusal, Duration.ZERO);
+      return new CommandResult(exitCode, "", refusal, Duration.ZERO);
     }
-    if (line.startsWith("test -e ")) {
+    if (line.matches("test -[ef] .*")) {
       boolean there = files.containsKey(line.substring("test -e ".length()));
       return new CommandResult(there ? 0 : 1, "", "", Duration.ZERO);
     }
@@ -123,5 +124,11 @@ public final class ScriptedShell implements NodeShell {
   /** True where the machine has that file. */
   public boolean has(String path) {
     return files.containsKey(path);
+  }
+
+  /** That program is not installed. */
+  public ScriptedShell lacking(String program) {
+    exitCode = 127;
+    return refusing(program);
   }
 }

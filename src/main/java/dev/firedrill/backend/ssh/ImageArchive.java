@@ -33,11 +33,12 @@ final class ImageArchive {
     try (InputStream stream = new BufferedInputStream(Files.newInputStream(file));
         TarArchiveInputStream tar = new TarArchiveInputStream(stream)) {
       for (TarArchiveEntry each = tar.getNextEntry(); each != null; each = tar.getNextEntry()) {
-        if (each.getName().equals(DOCKER)) {
+        String entry = each.getName().replaceFirst("^\\./", "");
+        if (entry.equals(DOCKER)) {
           for (JsonNode image : json(tar)) {
             image.path("RepoTags").forEach(tag -> names.add(tag.asText()));
           }
-        } else if (each.getName().equals(OCI)) {
+        } else if (entry.equals(OCI)) {
           for (JsonNode image : json(tar).path("manifests")) {
             String name = image.path("annotations").path("io.containerd.image.name").asText();
             if (!name.isEmpty()) {

@@ -47,6 +47,7 @@ final class SshReleases implements ReleaseSource {
   private final Function<NodeName, SshShell> shells;
   private final Installation installation;
   private final Map<Path, String> digests = new ConcurrentHashMap<>();
+  private final Map<Path, Optional<String>> problems = new ConcurrentHashMap<>();
 
   SshReleases(
       @Nullable Path folder,
@@ -144,7 +145,23 @@ final class SshReleases implements ReleaseSource {
     if (installation.needsImages() && archives(release).isEmpty()) {
       missing.add("no archive of container images " + release.resolve("images") + "/*.tar");
     }
+    archives(release)
+        .forEach(
+            archive ->
+                problems.computeIfAbsent(archive, SshReleases::problem).ifPresent(missing::add));
     return missing;
+  }
+
+  private static Optional<String> problem(Path archive) {
+    if (!archive.toString().endsWith(".tar")) {
+      return Optional.of(archive + " is compressed; decompress it, and remove this file");
+    }
+    try {
+      ImageArchive.names(archive);
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
   }
 
   @Override
@@ -221,7 +238,10 @@ final class SshReleases implements ReleaseSource {
       return List.of();
     }
     try (Stream<Path> found = Files.list(images)) {
-      return found.filter(file -> file.toString().endsWith(".tar")).sorted().toList();
+      return found
+          .filter(file -> file.toString().matches(".*\\.(tar(\\.(gz|zst|xz))?|tgz)"))
+          .sorted()
+          .toList();
     } catch (IOException e) {
       throw new UncheckedIOException("cannot list " + images, e);
     }

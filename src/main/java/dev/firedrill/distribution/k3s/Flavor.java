@@ -1,8 +1,11 @@
 package dev.firedrill.distribution.k3s;
 
 import dev.firedrill.commandline.Systemctl;
+import dev.firedrill.commandline.SystemdUnit;
 import dev.firedrill.model.Component;
+import dev.firedrill.ports.Command;
 import dev.firedrill.ports.NodeShell;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -61,11 +64,39 @@ enum Flavor {
     return List.of(server(), agent());
   }
 
-  /** The enabled service of the machine, if any. */
+  /** The enabled service of the machine, if any. Other installers choose other names. */
   Optional<K3sService> service(NodeShell node) {
     return services().stream()
         .filter(each -> node.run(Systemctl.isEnabled(each.unit())).succeeded())
-        .findFirst();
+        .findFirst()
+        .or(() -> ofAnotherName(node));
+  }
+
+  /** A stopped server is disabled, so an enabled service is only preferred. */
+  private Optional<K3sService> ofAnotherName(NodeShell node) {
+    return node.run(Command.of("ls", "/etc/systemd/system"))
+        .stdout()
+        .lines()
+        .filter(file -> file.matches(program + "[\\w-]+\\.service"))
+        .map(file -> new K3sService(file.replace(".service", "")))
+        .filter(each -> !services().contains(each))
+        .filter(each -> starts(node, each, "server") || starts(node, each, "agent"))
+        .max(Comparator.comparing(each -> node.run(Systemctl.isEnabled(each.unit())).succeeded()));
+  }
+
+  private boolean starts(NodeShell node, K3sService service, String subcommand) {
+    String line = String.join(" ", SystemdUnit.on(node, service.unit()).command());
+    return line.matches(".*/" + program + " " + subcommand + "( .*)?");
+  }
+
+  /** True if the service starts an agent, whatever its name is. */
+  boolean isAgent(NodeShell node, K3sService service) {
+    return service.equals(agent()) || starts(node, service, "agent");
+  }
+
+  /** The service on a server, also if it is stopped. */
+  K3sService server(NodeShell node) {
+    return service(node).filter(each -> !each.equals(agent())).orElse(server());
   }
 
   /** Reads the options. A machine without an enabled service counts as a stopped server. */

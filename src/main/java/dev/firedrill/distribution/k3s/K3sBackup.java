@@ -4,6 +4,7 @@ import dev.firedrill.commandline.CommandFailed;
 import dev.firedrill.commandline.Etcd;
 import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.distribution.Backup;
+import dev.firedrill.distribution.ReferencedFiles;
 import dev.firedrill.distribution.Snapshot;
 import dev.firedrill.model.NodeRole;
 import dev.firedrill.model.Sha256;
@@ -18,6 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Backups as in "Backup and Restore" of the k3s documentation. They include the token: it encrypts
@@ -105,16 +108,27 @@ class K3sBackup implements Backup {
 
   @Override
   public SortedMap<String, byte[]> configuration(NodeShell controlPlane, NodeRole role) {
-    SortedMap<String, byte[]> files = new TreeMap<>();
     K3sOptions options = flavor.options(controlPlane);
+    K3sFiles files = options.files();
     List<String> paths = new ArrayList<>(options.sources());
-    paths.add(options.files().encryption());
-    paths.add(options.value("private-registry").orElse(flavor.etc() + "/registries.yaml"));
-    for (String path : paths) {
-      RequiredCommand.readIfPresent(controlPlane, path)
-          .ifPresent(content -> files.put(path, content));
-    }
-    return files;
+    paths.add(files.encryption());
+    paths.add(flavor.etc() + "/registries.yaml");
+    options.named().forEach(paths::add);
+    Function<String, Optional<byte[]>> read = ReferencedFiles.on(controlPlane);
+    SortedMap<String, byte[]> found = new TreeMap<>(ReferencedFiles.read(paths.stream(), read));
+    Stream.concat(
+            in(controlPlane, files.server() + "/manifests", ".*"),
+            in(controlPlane, files.agent() + "/etc/containerd", ".*\\.tmpl"))
+        .forEach(path -> read.apply(path).ifPresent(content -> found.put(path, content)));
+    return found;
+  }
+
+  private static Stream<String> in(NodeShell node, String folder, String names) {
+    return node.run(Command.of("ls", folder))
+        .stdout()
+        .lines()
+        .filter(name -> name.matches(names))
+        .map(name -> folder + "/" + name);
   }
 
   @Override

@@ -61,10 +61,14 @@ record K3sCertificates(Flavor flavor) implements Certificates {
 
   @Override
   public void renewAgent(NodeShell signer, NodeShell node) {
-    if (flavor.service(node).filter(flavor.agent()::equals).isPresent()) {
-      renewAll(node);
-      flavor.agent().restart(node);
-    }
+    flavor
+        .service(node)
+        .filter(service -> flavor.isAgent(node, service))
+        .ifPresent(
+            service -> {
+              renewAll(node);
+              service.restart(node);
+            });
   }
 
   @Override

@@ -25,12 +25,12 @@ class K3sControlPlane implements ControlPlane {
 
   @Override
   public void park(NodeShell controlPlane) {
-    flavor.server().disable(controlPlane);
+    flavor.server(controlPlane).disable(controlPlane);
   }
 
   @Override
   public void start(NodeShell controlPlane) {
-    flavor.server().enableAndLetStart(controlPlane);
+    flavor.server(controlPlane).enableAndLetStart(controlPlane);
   }
 
   @Override
@@ -40,12 +40,12 @@ class K3sControlPlane implements ControlPlane {
 
   @Override
   public void resume(NodeShell controlPlane) {
-    flavor.server().letStart(controlPlane);
+    flavor.server(controlPlane).letStart(controlPlane);
   }
 
   @Override
   public void end(NodeShell controlPlane) {
-    flavor.server().stop(controlPlane);
+    flavor.server(controlPlane).stop(controlPlane);
   }
 
   @Override
@@ -62,7 +62,7 @@ class K3sControlPlane implements ControlPlane {
   @Override
   public List<String> left(NodeShell controlPlane) {
     List<String> left = new ArrayList<>();
-    if (flavor.server().isLeft(controlPlane)) {
+    if (flavor.server(controlPlane).isLeft(controlPlane)) {
       left.add(server);
     }
     if (new ClusterReset(flavor).isRunning(controlPlane)) {
@@ -78,12 +78,12 @@ class K3sControlPlane implements ControlPlane {
 
   @Override
   public List<String> running(NodeShell controlPlane) {
-    return flavor.server().process(controlPlane).isEmpty() ? List.of() : parts();
+    return flavor.server(controlPlane).process(controlPlane).isEmpty() ? List.of() : parts();
   }
 
   @Override
   public String instance(NodeShell controlPlane, Component component) {
-    return flavor.server().process(controlPlane);
+    return flavor.server(controlPlane).process(controlPlane);
   }
 
   @Override

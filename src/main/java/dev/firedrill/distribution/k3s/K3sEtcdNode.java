@@ -49,7 +49,7 @@ record K3sEtcdNode(Flavor flavor) implements EtcdNode {
     if (flavor == Flavor.RKE2) {
       Rke2ControlPlane.killEtcd(controlPlane);
     } else {
-      flavor.server().kill(controlPlane);
+      flavor.server(controlPlane).kill(controlPlane);
     }
   }
 

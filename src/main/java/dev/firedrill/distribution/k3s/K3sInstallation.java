@@ -26,7 +26,8 @@ record K3sInstallation(Flavor flavor, List<String> tools) implements Installatio
     K3sFiles paths = flavor.files(node);
     return flavor == Flavor.RKE2
         ? List.of(paths.data() + "/bin/ctr", "--address", "/run/k3s/containerd/containerd.sock")
-        : List.of(paths.program(), "ctr");
+        // As through the link that the installer creates, which can be missing.
+        : List.of("bash", "-c", "exec -a ctr \"$0\" \"$@\"", paths.program());
   }
 
   @Override

@@ -10,8 +10,10 @@ import dev.firedrill.ports.Command;
 import dev.firedrill.ports.CommandResult;
 import dev.firedrill.ports.NodeShell;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 
 /** The versions on a k3s machine: one process contains all components; etcd has its own version. */
@@ -42,7 +44,11 @@ class K3sInventory implements Inventory {
   public Map<Component, String> runningVersions(NodeShell node, NodeRole role) {
     Map<Component, String> versions = new LinkedHashMap<>();
     boolean server = role == NodeRole.CONTROL_PLANE;
-    String running = K3sProgram.running(node, server ? flavor.server() : flavor.agent());
+    String usual = K3sProgram.running(node, server ? flavor.server() : flavor.agent());
+    String running =
+        usual.isEmpty()
+            ? flavor.service(node).map(own -> K3sProgram.running(node, own)).orElse("")
+            : usual;
     if (server) {
       SERVER.forEach(component -> versions.put(component, running));
       if (etcd) {
@@ -50,10 +56,6 @@ class K3sInventory implements Inventory {
       }
     }
     NODE.forEach(component -> versions.put(component, running));
-    versions.put(
-        Component.KUBECTL,
-        K3sProgram.version(
-            node.run(Command.of("kubectl", "version", "--client", "--output", "yaml"))));
     return versions;
   }
 
@@ -72,7 +74,9 @@ class K3sInventory implements Inventory {
 
   @Override
   public void readLogs(NodeShell node, BiConsumer<String, String> keep) {
-    for (K3sService service : flavor.services()) {
+    Set<K3sService> services = new LinkedHashSet<>(flavor.services());
+    flavor.service(node).ifPresent(services::add);
+    for (K3sService service : services) {
       CommandResult log = node.run(service.log());
       if (log.succeeded() && !log.stdout().isBlank()) {
         keep.accept(service.unit(), log.stdout());

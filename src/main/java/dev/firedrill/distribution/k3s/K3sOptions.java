@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The options with which k3s starts on a machine, as in "Configuration Options" of the k3s
@@ -146,6 +147,23 @@ final class K3sOptions {
   /** The files that contain the options. */
   List<String> sources() {
     return List.copyOf(sources);
+  }
+
+  /** The paths in the options and in the flags of components, except those that k3s writes. */
+  Stream<String> named() {
+    return Stream.concat(
+            options.entrySet().stream()
+                .flatMap(
+                    each ->
+                        each.getValue().values().stream()
+                            .map(value -> Map.entry(each.getKey(), value))),
+            settings().stream().flatMap(each -> each.values().entrySet().stream()))
+        .filter(
+            each ->
+                !each.getKey()
+                    .matches("(.*-)?log(-path|-file)?|write-kubeconfig|cluster-reset-restore-path"))
+        .flatMap(each -> Stream.of(each.getValue().split("[,:]")))
+        .filter(path -> path.matches("/[^/].*"));
   }
 
   /** The paths that follow from the options. */

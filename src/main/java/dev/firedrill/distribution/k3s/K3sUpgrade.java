@@ -2,6 +2,7 @@ package dev.firedrill.distribution.k3s;
 
 import dev.firedrill.commandline.UnexpectedContent;
 import dev.firedrill.distribution.Upgrade;
+import dev.firedrill.distribution.UpgradeConflict;
 import dev.firedrill.model.Component;
 import dev.firedrill.model.NodeRole;
 import dev.firedrill.model.Version;
@@ -38,6 +39,19 @@ record K3sUpgrade(Flavor flavor) implements Upgrade {
     return flavor.options(node).settings();
   }
 
+  /** Without its service, the upgrade cannot restart a node. */
+  @Override
+  public List<UpgradeConflict> kubeletSettings(NodeShell node, KubernetesClient client) {
+    return flavor.service(node).isPresent()
+        ? List.of()
+        : List.of(
+            new UpgradeConflict(
+                "node " + node.node(),
+                "an enabled systemd service whose name starts with " + flavor,
+                "no such service",
+                Optional.empty()));
+  }
+
   @Override
   public void applyToFirst(NodeShell firstControlPlane, KubernetesClient client, Version to) {
     restartUnlessDone(firstControlPlane, service(firstControlPlane));
@@ -53,7 +67,7 @@ record K3sUpgrade(Flavor flavor) implements Upgrade {
   public void applyToNode(NodeShell node, KubernetesClient client) {
     flavor
         .service(node)
-        .filter(flavor.server()::equals)
+        .filter(service -> !flavor.isAgent(node, service))
         .ifPresent(service -> restartUnlessDone(node, service));
   }
 

@@ -11,11 +11,13 @@ import dev.firedrill.distribution.CertificateFiles;
 import dev.firedrill.distribution.CertificatePlace;
 import dev.firedrill.distribution.Certificates;
 import dev.firedrill.distribution.NodeCertificate;
+import dev.firedrill.distribution.UpgradeConflict;
 import dev.firedrill.model.NodeRole;
 import dev.firedrill.ports.CommandResult;
 import dev.firedrill.ports.NodeShell;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -167,5 +169,21 @@ final class KubeadmCertificates implements Certificates {
     String whole = file + ".firedrill-new";
     node.write(whole, content, mode);
     RequiredCommand.run(node, RequiredCommand.move(whole, file));
+  }
+
+  /** The certificate of the API server stands for all that kubeadm renews. */
+  @Override
+  public Optional<UpgradeConflict> shortenedByUpgrade(NodeCertificate certificate, Instant now) {
+    return Optional.of(certificate)
+        .filter(each -> each.name().equals("apiserver") && each.left(now).toDays() > 366)
+        .map(
+            each ->
+                new UpgradeConflict(
+                    each.file(),
+                    "a renewal that extends the validity",
+                    "it expires %s, but kubeadm renews certificates for one year by default"
+                        .formatted(each.notAfter()),
+                    Optional.of(
+                        "to keep a longer time, set certificateValidityPeriod in the ConfigMap kubeadm-config")));
   }
 }

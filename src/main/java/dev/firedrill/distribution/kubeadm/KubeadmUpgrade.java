@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 /** Upgrade as in "Upgrading kubeadm clusters" of the Kubernetes documentation. */
 final class KubeadmUpgrade implements Upgrade {
 
+  private static final int NOT_INSTALLED = 127;
   private static final String PATCHES = "/etc/kubernetes/firedrill-patches";
   private static final Pattern ACCEPTS_CGROUP_V1 =
       Pattern.compile("^failCgroupV1: false$", Pattern.MULTILINE);
@@ -76,24 +77,33 @@ final class KubeadmUpgrade implements Upgrade {
                     .formatted(version, release.kubeadmReads()));
   }
 
-  /** From 1.32 on, kubeadm does so unless its configuration says otherwise (kubeadm#3137). */
+  /**
+   * From 1.32 on, kubeadm does so unless its configuration says otherwise (kubeadm#3137). Earlier
+   * versions skip an add-on whose ConfigMap is missing.
+   */
   @Override
   public Map<String, String> returningAddOns(KubernetesClient client) {
-    Optional<StoredConfiguration> stored = KubeadmSettings.configuration(client);
+    StoredConfiguration stored = stored(client);
     Map<String, String> found = new TreeMap<>();
     if (client.apps().daemonSets().inNamespace("kube-system").withName("kube-proxy").get() == null
-        && stored.filter(StoredConfiguration::disablesProxy).isEmpty()) {
-      found.put("kube-proxy", disabling("proxy"));
+        && !stored.disablesProxy()) {
+      prevention(client, stored, "proxy", "kube-proxy")
+          .ifPresent(next -> found.put("kube-proxy", next));
     }
-    if (CoreDns.of(client).isMissing()
-        && stored.filter(StoredConfiguration::disablesDns).isEmpty()) {
-      found.put("CoreDNS", disabling("dns"));
+    if (CoreDns.of(client).isMissing() && !stored.disablesDns()) {
+      prevention(client, stored, "dns", "coredns").ifPresent(next -> found.put("CoreDNS", next));
     }
     return found;
   }
 
-  private static String disabling(String section) {
-    return "write \"%s: {disabled: true}\" into the ConfigMap kubeadm-config".formatted(section);
+  private static Optional<String> prevention(
+      KubernetesClient client, StoredConfiguration stored, String section, String map) {
+    if (!stored.version().equals("v1beta3")) {
+      return Optional.of(
+          "write \"%s: {disabled: true}\" into the ConfigMap kubeadm-config".formatted(section));
+    }
+    return Optional.ofNullable(client.configMaps().inNamespace("kube-system").withName(map).get())
+        .map(found -> "delete the ConfigMap " + map);
   }
 
   @Override
@@ -221,7 +231,10 @@ final class KubeadmUpgrade implements Upgrade {
                 "kubeadm-config",
                 "--output",
                 "name"));
-    return read.succeeded() ? Optional.empty() : Optional.of(read.tail());
+    // A worker node needs no kubectl.
+    return read.succeeded() || read.exitCode() == NOT_INSTALLED
+        ? Optional.empty()
+        : Optional.of(read.tail());
   }
 
   @Override

@@ -1,15 +1,12 @@
 package dev.firedrill.distribution.kubeadm;
 
-import dev.firedrill.commandline.RequiredCommand;
+import dev.firedrill.distribution.ReferencedFiles;
 import dev.firedrill.ports.NodeShell;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The files that a component reads and that kubeadm does not create, such as an audit policy. */
@@ -19,12 +16,6 @@ final class NamedFiles {
 
   private static final String OF_KUBEADM =
       ".*/((ca|sa|apiserver.*|front-proxy-.*|server|peer)\\.(crt|key|pub)|(controller-manager|scheduler)\\.conf)";
-
-  /** The keys with a file in kubeconfigs, and in the configuration of admission and of webhooks. */
-  private static final Pattern REFERENCE =
-      Pattern.compile(
-          "\\b(?:path|kubeconfig|kubeConfigFile|tokenFile|certificate-authority|client-certificate"
-              + "|client-key|caBundle|clientCert|clientKey)\"?: *[\"']?([\\w./-]{1,250})(?=[\"',}\\s]|$)");
 
   private NamedFiles() {}
 
@@ -40,36 +31,14 @@ final class NamedFiles {
    */
   static Map<String, byte[]> read(StaticPod pod, Function<String, Optional<byte[]>> read) {
     Map<String, byte[]> found = new LinkedHashMap<>();
-    inContainer(pod).forEach(path -> follow(Path.of(path), pod, read, found));
+    ReferencedFiles.read(inContainer(pod), path -> read.apply(pod.onNode(path)))
+        .forEach((path, content) -> found.put(pod.onNode(path), content));
     return found;
   }
 
   /** Reads them from the node. */
   static Map<String, byte[]> on(NodeShell node, StaticPod pod) {
-    return read(
-        pod,
-        path ->
-            Optional.of(path).filter(file -> RequiredCommand.isFile(node, file)).map(node::read));
-  }
-
-  private static void follow(
-      Path file,
-      StaticPod pod,
-      Function<String, Optional<byte[]>> read,
-      Map<String, byte[]> found) {
-    String onNode = pod.onNode(file.normalize().toString());
-    if (found.containsKey(onNode)) {
-      return;
-    }
-    read.apply(onNode)
-        .ifPresent(
-            content -> {
-              found.put(onNode, content);
-              REFERENCE
-                  .matcher(new String(content, StandardCharsets.UTF_8))
-                  .results()
-                  .forEach(each -> follow(file.resolveSibling(each.group(1)), pod, read, found));
-            });
+    return read(pod, ReferencedFiles.on(node));
   }
 
   private static Stream<String> inContainer(StaticPod pod) {

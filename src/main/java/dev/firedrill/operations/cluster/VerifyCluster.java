@@ -14,6 +14,7 @@ import dev.firedrill.operations.core.OperationContext;
 import dev.firedrill.operations.etcd.EtcdHashes;
 import dev.firedrill.operations.etcd.EtcdMembers;
 import dev.firedrill.operations.node.FailingPods;
+import dev.firedrill.operations.node.KubeProxySync;
 import dev.firedrill.release.Releases;
 import dev.firedrill.wait.WaitTimeout;
 import io.fabric8.kubernetes.api.model.Node;
@@ -110,7 +111,11 @@ public record VerifyCluster(Version to, Version kubelets, Version workers) imple
             .runningVersions(context.shell(machine.name()), machine.role());
     running.forEach(
         (component, version) -> {
-          if (!NOT_KUBERNETES.contains(component)) {
+          boolean replaced =
+              component.equals(Component.KUBE_PROXY)
+                  && version.isEmpty()
+                  && !KubeProxySync.hasProxies(context);
+          if (!NOT_KUBERNETES.contains(component) && !replaced) {
             Version expected = expected(context.distribution().upgrade(), component, machine);
             checks.check(
                 "version",

@@ -115,7 +115,8 @@ public final class KubeProxySync {
     return count;
   }
 
-  private static boolean hasProxies(OperationContext context) {
+  /** False for a cluster whose pod network replaces kube-proxy. */
+  public static boolean hasProxies(OperationContext context) {
     if (!context.cluster().hasMachines()) {
       return false;
     }

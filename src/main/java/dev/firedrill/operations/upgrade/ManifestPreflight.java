@@ -6,8 +6,8 @@ import dev.firedrill.operations.core.OperationContext;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
 /**
- * Finds what an upgrade reverts: flags that an operator wrote only into manifests, and add-ons that
- * the operator removed.
+ * Finds what an upgrade keeps or reverts: the changes of an operator in manifests, kubelets and
+ * add-ons.
  */
 final class ManifestPreflight {
 
@@ -53,19 +53,6 @@ final class ManifestPreflight {
                           .formatted(file)));
     }
     context.cluster().topology().nodes().forEach(node -> kubelet(node, client));
-    context
-        .distribution()
-        .upgrade()
-        .returningAddOns(client)
-        .forEach(
-            (addOn, prevention) ->
-                checks.advise(
-                    "removed add-ons",
-                    addOn,
-                    false,
-                    "no " + addOn + " after the upgrade, because this cluster has none",
-                    "the upgrade installs it again, which can interrupt Services",
-                    prevention));
   }
 
   private void kubelet(NodeName node, KubernetesClient client) {

@@ -128,6 +128,16 @@ final class NodePreflight {
           certificate.notAfter().isAfter(needed),
           "valid until after " + needed,
           "expires " + certificate.notAfter());
+      context
+          .distribution()
+          .certificates()
+          .shortenedByUpgrade(certificate, context.now())
+          .ifPresent(
+              found ->
+                  checks.conflict(
+                      "validity after the renewal",
+                      found.object() + " on node " + machine.name(),
+                      found));
     }
   }
 

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds the flags, volumes and roles of an operator that an upgrade reverts. */
+/** Finds the flags, volumes, roles and removed add-ons of an operator that an upgrade reverts. */
 public enum RevertedSettings implements Operation {
   /** Each of them is a failed check. */
   REFUSED,
@@ -49,6 +49,19 @@ public enum RevertedSettings implements Operation {
     }
     nodes.forEach((flag, on) -> flag(checks, flag, "the manifests on " + String.join(", ", on)));
     upgrade.revertedObjects(client).forEach(each -> reverted(checks, "roles", each.object(), each));
+    upgrade
+        .returningAddOns(client)
+        .forEach(
+            (addOn, prevention) ->
+                reverted(
+                    checks,
+                    "removed add-ons",
+                    addOn,
+                    new UpgradeConflict(
+                        addOn,
+                        "no " + addOn + " after the upgrade, because this cluster has none",
+                        "the upgrade installs it again, which can interrupt Services",
+                        Optional.of(prevention))));
   }
 
   private void flag(Checks checks, ReplacedFlag flag, String object) {

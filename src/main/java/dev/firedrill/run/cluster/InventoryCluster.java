@@ -217,6 +217,13 @@ public record InventoryCluster(SshCluster cluster, Distribution distribution)
     }
   }
 
+  /** True if the API server now names nodes that were unknown at the start. */
+  public boolean missesNodes() {
+    return !UnlistedNodes.of(cluster.topology(), cluster.kubernetes().client())
+        .orElse(List.of())
+        .isEmpty();
+  }
+
   /**
    * Asks the API server for the nodes again.
    *

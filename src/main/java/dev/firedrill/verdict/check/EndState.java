@@ -113,7 +113,7 @@ final class EndState implements Checker {
         unreadable.add(ComponentInstance.of(seen));
       }
     }
-    Set<ComponentInstance> expected = new LinkedHashSet<>(nodes.expectedComponents());
+    Set<ComponentInstance> expected = new LinkedHashSet<>(nodes.expectedComponents(history));
     WHERE_SEEN.forEach(part -> versions.of(part).forEach(known -> expected.add(known.part())));
     for (ComponentInstance part : expected) {
       Optional<Known> known = versions.of(part);

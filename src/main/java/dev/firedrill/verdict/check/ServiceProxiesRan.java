@@ -9,6 +9,7 @@ import dev.firedrill.verdict.Finding;
 import dev.firedrill.verdict.FindingBuilder;
 import dev.firedrill.verdict.timeline.ComponentInstance;
 import dev.firedrill.verdict.timeline.HarnessOutages;
+import dev.firedrill.verdict.timeline.InitialNodes;
 import dev.firedrill.verdict.timeline.Interval;
 import dev.firedrill.verdict.timeline.JudgedSpans;
 import dev.firedrill.verdict.timeline.ScenarioFaultWindow;
@@ -45,6 +46,9 @@ final class ServiceProxiesRan implements Checker {
   @Override
   public Finding check(History history, Expectations expectations) {
     FindingBuilder assessment = new FindingBuilder(this);
+    if (InitialNodes.isWithoutKubeProxy(history)) {
+      return assessment.conclude("the cluster has no kube-proxy");
+    }
     ScenarioFaultWindow fault = ScenarioFaultWindow.of(history);
     HarnessOutages unobserved = HarnessOutages.of(history).and(fault.broken());
     ScheduledFaultWindows disturbed = ScheduledFaultWindows.of(history);

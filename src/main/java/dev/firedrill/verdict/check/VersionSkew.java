@@ -60,7 +60,7 @@ final class VersionSkew implements Checker {
       breaches.after(seen, SkewPolicy.breaches(versions, agents));
     }
     breaches.end();
-    for (ComponentInstance part : nodes.expectedComponents()) {
+    for (ComponentInstance part : nodes.expectedComponents(history)) {
       if (versions.of(part).isEmpty()) {
         assessment.missing("no version of " + part + " was observed");
       }

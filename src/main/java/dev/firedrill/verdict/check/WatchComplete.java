@@ -105,7 +105,9 @@ final class WatchComplete implements Checker {
     Map<String, List<Instant>> observed = new LinkedHashMap<>();
     observed.put("etcd members", new ArrayList<>());
     nodes.all().forEach(node -> observed.put(title(node), new ArrayList<>()));
-    nodes.expectedComponents().forEach(part -> observed.put(part.toString(), new ArrayList<>()));
+    nodes
+        .expectedComponents(history)
+        .forEach(part -> observed.put(part.toString(), new ArrayList<>()));
     history
         .of(BudgetSeen.class)
         .forEach(seen -> observed.putIfAbsent(title(seen), new ArrayList<>()));

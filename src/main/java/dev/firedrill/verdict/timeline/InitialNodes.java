@@ -1,6 +1,7 @@
 package dev.firedrill.verdict.timeline;
 
 import dev.firedrill.history.History;
+import dev.firedrill.history.Observation.ComponentSeen;
 import dev.firedrill.history.Observation.RunStarted;
 import dev.firedrill.model.AgentPlacement;
 import dev.firedrill.model.Component;
@@ -9,6 +10,8 @@ import dev.firedrill.model.NodeRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The nodes at the start of the run. All lists are sorted by name, so that equal histories give
@@ -50,14 +53,27 @@ public record InitialNodes(Map<NodeName, NodeRole> roles) {
   }
 
   /** Returns all components that must run and that have the version of the cluster. */
-  public List<ComponentInstance> expectedComponents() {
+  public List<ComponentInstance> expectedComponents(History history) {
     List<ComponentInstance> expected = new ArrayList<>();
     for (NodeName node : controlPlanes()) {
       ON_CONTROL_PLANES.forEach(component -> expected.add(new ComponentInstance(component, node)));
     }
+    List<Component> everywhere =
+        isWithoutKubeProxy(history) ? List.of(Component.KUBELET) : EVERYWHERE;
     for (NodeName node : all()) {
-      EVERYWHERE.forEach(component -> expected.add(new ComponentInstance(component, node)));
+      everywhere.forEach(component -> expected.add(new ComponentInstance(component, node)));
     }
     return List.copyOf(expected);
+  }
+
+  /** True if kube-proxy was absent in all observations, as with a pod network that replaces it. */
+  public static boolean isWithoutKubeProxy(History history) {
+    Supplier<Stream<ComponentSeen>> proxies =
+        () ->
+            history
+                .of(ComponentSeen.class)
+                .filter(seen -> seen.component().equals(Component.KUBE_PROXY));
+    return proxies.get().findAny().isPresent()
+        && proxies.get().allMatch(seen -> seen.version().isEmpty());
   }
 }

@@ -78,7 +78,7 @@ class SshReleasesTest {
     try (OutputStream out = Files.newOutputStream(file);
         TarArchiveOutputStream tar = new TarArchiveOutputStream(out)) {
       add(tar, "blobs/sha256/abc", "a layer");
-      add(tar, "manifest.json", "[{\"RepoTags\":[\"%s\"]}]".formatted(image));
+      add(tar, "./manifest.json", "[{\"RepoTags\":[\"%s\"]}]".formatted(image));
     }
     return file;
   }
@@ -180,9 +180,10 @@ class SshReleasesTest {
   void an_invalid_image_archive_is_reported_with_its_path() throws IOException {
     complete();
     Path bad = Files.writeString(release.resolve("images/bad.tar"), "no archive");
-    assertThatThrownBy(() -> ImageArchive.names(bad))
-        .isInstanceOf(IOException.class)
-        .hasMessageContaining("bad.tar");
+    Path compressed = Files.writeString(release.resolve("images/airgap.tar.zst"), "");
+    assertThat(releases.missing(TO))
+        .anyMatch(each -> each.startsWith(bad + " is not an archive"))
+        .anyMatch(each -> each.startsWith(compressed + " is compressed"));
   }
 
   @Test

@@ -67,7 +67,7 @@ class K3sCertificatesTest {
   @Test
   void starting_a_server_does_not_wait() {
     new K3sControlPlane(Flavor.K3S).resume(server);
-    assertThat(server.lines()).containsExactly("systemctl start --no-block k3s");
+    assertThat(server.lines()).containsSubsequence("systemctl start --no-block k3s");
   }
 
   @Test

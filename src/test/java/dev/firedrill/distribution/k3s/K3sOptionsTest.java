@@ -8,6 +8,7 @@ import dev.firedrill.model.Datastore;
 import dev.firedrill.model.NodeRole;
 import dev.firedrill.release.ComponentSettings;
 import dev.firedrill.testing.ScriptedShell;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -110,5 +111,38 @@ class K3sOptionsTest {
     file(Flavor.K3S.config(), "disable-etcd: true\n");
     assertThatThrownBy(() -> new K3sDistribution().requireSupported(shell))
         .hasMessageContaining("disable-etcd, which Firedrill does not support");
+  }
+
+  @Test
+  void a_backup_has_the_files_that_options_name() {
+    file(
+        Flavor.K3S.config(),
+        "kube-apiserver-arg: [audit-policy-file=/srv/audit.yaml, audit-log-path=/srv/audit.log]\n");
+    file("/etc/rancher/k3s/registries.yaml", "configs: {a: {tls: {ca_file: /srv/ca.pem}}}");
+    List.of(
+            "/srv/audit.yaml",
+            "/srv/audit.log",
+            "/srv/ca.pem",
+            "/data/k3s/server/manifests/own.yaml")
+        .forEach(path -> file(path, "{}"));
+    shell.answering("ls /data/k3s/server/manifests", "own.yaml\n");
+    assertThat(new K3sBackup(Flavor.K3S).configuration(shell, NodeRole.CONTROL_PLANE))
+        .containsKeys(UNIT, "/srv/audit.yaml", "/srv/ca.pem", "/data/k3s/server/manifests/own.yaml")
+        .doesNotContainKey("/srv/audit.log");
+  }
+
+  @Test
+  void the_service_of_an_agent_can_have_another_name() {
+    K3sUpgrade upgrade = new K3sUpgrade(Flavor.K3S);
+    shell.refusing("systemctl is-enabled");
+    assertThat(upgrade.kubeletSettings(shell, null)).hasSize(1);
+
+    shell.answering("ls /etc/systemd/system", "k3s-node.service\nk3s-node.service.env\n");
+    file(UNIT, "ExecStart=/usr/local/bin/k3s agent --server https://10.0.0.1:6443");
+    assertThat(upgrade.kubeletSettings(shell, null)).isEmpty();
+    upgrade.applyToNode(shell, null);
+    assertThat(shell.lines()).noneMatch(line -> line.startsWith("systemctl restart"));
+    upgrade.restartAgent(shell);
+    assertThat(shell.lines()).contains("systemctl restart k3s-node");
   }
 }

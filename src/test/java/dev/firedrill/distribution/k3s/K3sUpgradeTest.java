@@ -76,13 +76,12 @@ class K3sUpgradeTest {
   void all_components_have_the_version_of_the_running_process() {
     shell
         .answering("/usr/local/bin/k3s --version", NEW)
-        .answering("kubectl version", "clientVersion:\n  gitVersion: v1.30.3+k3s1\n")
         .answering("etcdctl", "[{\"Status\":{\"version\":\"3.5.9\"}}]");
     assertThat(new K3sInventory(Flavor.K3S, true).runningVersions(shell, NodeRole.CONTROL_PLANE))
         .containsEntry(Component.KUBE_APISERVER, "v1.29.4+k3s1")
         .containsEntry(Component.KUBELET, "v1.29.4+k3s1")
         .containsEntry(Component.ETCD, "3.5.9")
-        .containsEntry(Component.KUBECTL, "v1.30.3+k3s1");
+        .doesNotContainKey(Component.KUBECTL);
   }
 
   @Test

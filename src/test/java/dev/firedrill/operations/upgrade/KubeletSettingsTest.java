@@ -10,6 +10,7 @@ import dev.firedrill.model.NodeRole;
 import dev.firedrill.operations.core.OperationContext;
 import dev.firedrill.operations.node.DrainGround;
 import dev.firedrill.ports.NodeShell;
+import dev.firedrill.testing.ScriptedShell;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,5 +61,12 @@ class KubeletSettingsTest {
     assertThat(context.distribution().certificates().places(worker, NodeRole.WORKER))
         .extracting(CertificatePlace::file)
         .contains("/var/lib/kubelet/pki/kubelet-server-current.pem");
+  }
+
+  @Test
+  void a_worker_node_needs_no_kubectl() {
+    NodeShell without = new ScriptedShell().lacking("kubectl");
+    assertThat(upgrade.notYet(without)).isEmpty();
+    assertThat(upgrade.notYet(new ScriptedShell().refusing("kubectl"))).isPresent();
   }
 }

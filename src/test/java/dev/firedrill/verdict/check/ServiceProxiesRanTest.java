@@ -30,6 +30,17 @@ class ServiceProxiesRanTest {
     judged(awayBetween(looks.get(10).at(), looks.get(13).at())).passes();
   }
 
+  @Test
+  void a_cluster_whose_pod_network_replaces_kube_proxy_passes() {
+    judged(
+            Mutants.changed(
+                goodHistory(),
+                ComponentSeen.class,
+                seen -> seen.component().equals(Component.KUBE_PROXY),
+                seen -> new ComponentSeen(seen.at(), seen.node(), seen.component(), "")))
+        .passes();
+  }
+
   private static History awayBetween(Instant from, Instant to) {
     return Mutants.changed(
         goodHistory(),
