@@ -16,7 +16,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Keeps what an operator changed in CoreDNS and kube-proxy. kubeadm replaces these objects. The API
@@ -169,5 +171,32 @@ final class AddOnSettings {
 
   private static ObjectNode parse(String json) {
     return Serialization.unmarshal(json, ObjectNode.class);
+  }
+
+  /**
+   * The removed add-ons that return. From 1.32 on, kubeadm installs them unless its configuration
+   * says otherwise (kubeadm#3137). Earlier versions skip an add-on whose ConfigMap is missing.
+   */
+  static Map<String, String> returning(KubernetesClient client, StoredConfiguration stored) {
+    Map<String, String> found = new TreeMap<>();
+    if (client.apps().daemonSets().inNamespace("kube-system").withName("kube-proxy").get() == null
+        && !stored.disablesProxy()) {
+      prevention(client, stored, "proxy", "kube-proxy")
+          .ifPresent(next -> found.put("kube-proxy", next));
+    }
+    if (CoreDns.of(client).isMissing() && !stored.disablesDns()) {
+      prevention(client, stored, "dns", "coredns").ifPresent(next -> found.put("CoreDNS", next));
+    }
+    return found;
+  }
+
+  private static Optional<String> prevention(
+      KubernetesClient client, StoredConfiguration stored, String section, String map) {
+    if (!stored.version().equals("v1beta3")) {
+      return Optional.of(
+          "write \"%s: {disabled: true}\" into the ConfigMap kubeadm-config".formatted(section));
+    }
+    return Optional.ofNullable(client.configMaps().inNamespace("kube-system").withName(map).get())
+        .map(found -> "delete the ConfigMap " + map);
   }
 }

@@ -77,33 +77,9 @@ final class KubeadmUpgrade implements Upgrade {
                     .formatted(version, release.kubeadmReads()));
   }
 
-  /**
-   * From 1.32 on, kubeadm does so unless its configuration says otherwise (kubeadm#3137). Earlier
-   * versions skip an add-on whose ConfigMap is missing.
-   */
   @Override
   public Map<String, String> returningAddOns(KubernetesClient client) {
-    StoredConfiguration stored = stored(client);
-    Map<String, String> found = new TreeMap<>();
-    if (client.apps().daemonSets().inNamespace("kube-system").withName("kube-proxy").get() == null
-        && !stored.disablesProxy()) {
-      prevention(client, stored, "proxy", "kube-proxy")
-          .ifPresent(next -> found.put("kube-proxy", next));
-    }
-    if (CoreDns.of(client).isMissing() && !stored.disablesDns()) {
-      prevention(client, stored, "dns", "coredns").ifPresent(next -> found.put("CoreDNS", next));
-    }
-    return found;
-  }
-
-  private static Optional<String> prevention(
-      KubernetesClient client, StoredConfiguration stored, String section, String map) {
-    if (!stored.version().equals("v1beta3")) {
-      return Optional.of(
-          "write \"%s: {disabled: true}\" into the ConfigMap kubeadm-config".formatted(section));
-    }
-    return Optional.ofNullable(client.configMaps().inNamespace("kube-system").withName(map).get())
-        .map(found -> "delete the ConfigMap " + map);
+    return AddOnSettings.returning(client, stored(client));
   }
 
   @Override
