@@ -117,7 +117,7 @@ final class CertificatesCommand implements Callable<Integer> {
   private CertificateReport ofInventory(Path file) {
     try (InventoryCluster operated = InventoryCluster.of(file)) {
       try {
-        operated.requireAllNodes();
+        operated.requireAllNodes(true);
       } catch (CommandRefused silent) {
         unknown = silent.reasons();
       }

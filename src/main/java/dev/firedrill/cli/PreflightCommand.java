@@ -63,9 +63,7 @@ final class PreflightCommand implements Callable<Integer> {
     try (InventoryCluster operated = inventory.open()) {
       operated.requireOwnRelease(version);
       OperationResult result = preflight(operated, version, within);
-      if (result.done() || operated.missesNodes()) {
-        operated.requireAllNodes();
-      }
+      operated.requireAllNodes(result.done());
       return output.end(result);
     }
   }

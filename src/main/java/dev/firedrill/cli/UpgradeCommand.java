@@ -223,7 +223,7 @@ final class UpgradeCommand implements Callable<Integer> {
   private Scenario fresh(
       InventoryCluster operated, UpgradeRunbook steps, Optional<Version> wanted) {
     Version present = oldest(operated);
-    operated.requireAllNodes();
+    operated.requireAllNodes(true);
     wanted.ifPresent(operated::requireOwnRelease);
     BiFunction<Version, Version, Scenario> standard = workersOnly ? steps::ofWorkers : steps::of;
     Scenario scenario =

@@ -4,6 +4,7 @@ import dev.firedrill.history.History;
 import dev.firedrill.history.HistoryFile;
 import dev.firedrill.history.Observation.StepFinished;
 import dev.firedrill.history.Observation.StepStarted;
+import dev.firedrill.model.Datastore;
 import dev.firedrill.model.DurationText;
 import dev.firedrill.model.Version;
 import dev.firedrill.release.Releases;
@@ -137,6 +138,9 @@ final class UpgradeHops {
 
   /** kubeadm keeps an etcd that is newer than its own; a way back restores the former one. */
   private String etcd(Version from, Version to) {
+    if (plan.scenario().topology().datastore() != Datastore.ETCD) {
+      return "none";
+    }
     Version before = etcd.computeIfAbsent(from, UpgradeHops::ownEtcd);
     Version own = ownEtcd(to);
     boolean replaced = to.isOlderThan(from) || before.isOlderThan(own);

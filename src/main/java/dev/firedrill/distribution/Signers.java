@@ -33,10 +33,15 @@ public record Signers(List<NodeShell> machines) {
     return new Signers(machines);
   }
 
-  /** These machines, and then all control plane nodes. */
+  /** These machines, and then the other control plane nodes. */
   public Signers orAny(Topology topology, Function<NodeName, NodeShell> shells) {
     return new Signers(
-        Stream.concat(machines.stream(), topology.controlPlanes().stream().map(shells)).toList());
+        Stream.concat(
+                machines.stream(),
+                topology.controlPlanes().stream()
+                    .filter(node -> !node.equals(machines.get(0).node()))
+                    .map(shells))
+            .toList());
   }
 
   /** The files that none of the machines has. */

@@ -133,6 +133,11 @@ public interface Upgrade {
   /** Restarts the kubelet, so that it runs the installed version. */
   void restartAgent(NodeShell node);
 
+  /** The service that {@link #restartAgent} needs, if the node does not have it. */
+  default Optional<String> missingService(NodeShell node) {
+    return Optional.empty();
+  }
+
   /** How the kubelet on that node differs from the configuration that all kubelets share. */
   default List<UpgradeConflict> kubeletSettings(NodeShell node, KubernetesClient client) {
     return List.of();

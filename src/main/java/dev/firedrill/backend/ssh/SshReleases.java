@@ -15,6 +15,7 @@ import dev.firedrill.ports.ReleaseSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,8 +47,11 @@ final class SshReleases implements ReleaseSource {
   private final List<Machine> machines;
   private final Function<NodeName, SshShell> shells;
   private final Installation installation;
-  private final Map<Path, String> digests = new ConcurrentHashMap<>();
-  private final Map<Path, Optional<String>> problems = new ConcurrentHashMap<>();
+  private final Map<Path, Program> programs = new ConcurrentHashMap<>();
+  private final Map<Path, Set<String>> images = new ConcurrentHashMap<>();
+
+  /** A program of a release. Go stores the version in it as text. */
+  private record Program(String sha256, boolean hasVersion) {}
 
   SshReleases(
       @Nullable Path folder,
@@ -131,6 +135,10 @@ final class SshReleases implements ReleaseSource {
       Path program = release.resolve(name.value());
       if (!Files.isRegularFile(program)) {
         missing.add("no program " + program);
+      } else if (!read(program, version).hasVersion()) {
+        missing.add(
+            "%s does not contain the version %s; replace it with the program of this release"
+                .formatted(program, version));
       } else if (wanted.isPresent()) {
         Architecture.of(program)
             .filter(built -> built != wanted.get())
@@ -145,21 +153,18 @@ final class SshReleases implements ReleaseSource {
     if (installation.needsImages() && archives(release).isEmpty()) {
       missing.add("no archive of container images " + release.resolve("images") + "/*.tar");
     }
-    archives(release)
-        .forEach(
-            archive ->
-                problems.computeIfAbsent(archive, SshReleases::problem).ifPresent(missing::add));
+    archives(release).forEach(archive -> problem(archive).ifPresent(missing::add));
     return missing;
   }
 
-  private static Optional<String> problem(Path archive) {
+  private Optional<String> problem(Path archive) {
     if (!archive.toString().endsWith(".tar")) {
       return Optional.of(archive + " is compressed; decompress it, and remove this file");
     }
     try {
-      ImageArchive.names(archive);
+      names(archive);
       return Optional.empty();
-    } catch (IOException e) {
+    } catch (UncheckedIOException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }
   }
@@ -201,7 +206,7 @@ final class SshReleases implements ReleaseSource {
     Path file = release(shell, version).resolve(program.value());
     String path = installation.path(shell, program);
     String installed = shell.run(Command.of("sha256sum", "--", path)).stdout();
-    if (!installed.startsWith(sha256(file) + " ")) {
+    if (!installed.startsWith(read(file, version).sha256() + " ")) {
       shell.upload(file, path, "0755");
     }
   }
@@ -247,20 +252,27 @@ final class SshReleases implements ReleaseSource {
     }
   }
 
-  private static Set<String> names(Path archive) {
-    try {
-      return ImageArchive.names(archive);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e.getMessage(), e);
-    }
+  private Set<String> names(Path archive) {
+    return images.computeIfAbsent(
+        archive,
+        file -> {
+          try {
+            return ImageArchive.names(file);
+          } catch (IOException e) {
+            throw new UncheckedIOException(e.getMessage(), e);
+          }
+        });
   }
 
-  private String sha256(Path program) {
-    return digests.computeIfAbsent(
+  private Program read(Path program, Version version) {
+    return programs.computeIfAbsent(
         program,
         file -> {
           try {
-            return Sha256.hex(Files.readAllBytes(file));
+            byte[] content = Files.readAllBytes(file);
+            return new Program(
+                Sha256.hex(content),
+                new String(content, StandardCharsets.ISO_8859_1).contains(version.toString()));
           } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file + " on this machine", e);
           }

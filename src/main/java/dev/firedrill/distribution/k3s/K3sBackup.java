@@ -117,18 +117,10 @@ class K3sBackup implements Backup {
     Function<String, Optional<byte[]>> read = ReferencedFiles.on(controlPlane);
     SortedMap<String, byte[]> found = new TreeMap<>(ReferencedFiles.read(paths.stream(), read));
     Stream.concat(
-            in(controlPlane, files.server() + "/manifests", ".*"),
-            in(controlPlane, files.agent() + "/etc/containerd", ".*\\.tmpl"))
+            K3sFiles.in(controlPlane, files.server() + "/manifests", ".*"),
+            K3sFiles.in(controlPlane, files.agent() + "/etc/containerd", ".*\\.tmpl"))
         .forEach(path -> read.apply(path).ifPresent(content -> found.put(path, content)));
     return found;
-  }
-
-  private static Stream<String> in(NodeShell node, String folder, String names) {
-    return node.run(Command.of("ls", folder))
-        .stdout()
-        .lines()
-        .filter(name -> name.matches(names))
-        .map(name -> folder + "/" + name);
   }
 
   @Override

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.commandline.SystemdUnit;
 import dev.firedrill.commandline.UnexpectedContent;
-import dev.firedrill.ports.Command;
 import dev.firedrill.ports.NodeShell;
 import dev.firedrill.release.ComponentSettings;
 import java.io.IOException;
@@ -76,12 +75,7 @@ final class K3sOptions {
     options.putAll(arguments);
     String config = value(CONFIG).orElse(flavor.config());
     read(config);
-    node.run(Command.of("ls", config + ".d"))
-        .stdout()
-        .lines()
-        .filter(name -> name.matches(".*\\.ya?ml"))
-        .sorted()
-        .forEach(name -> read(config + ".d/" + name));
+    K3sFiles.in(node, config + ".d", ".*\\.ya?ml").forEach(this::read);
     options.putAll(arguments);
   }
 

@@ -2,7 +2,6 @@ package dev.firedrill.distribution.k3s;
 
 import dev.firedrill.commandline.UnexpectedContent;
 import dev.firedrill.distribution.Upgrade;
-import dev.firedrill.distribution.UpgradeConflict;
 import dev.firedrill.model.Component;
 import dev.firedrill.model.NodeRole;
 import dev.firedrill.model.Version;
@@ -39,17 +38,11 @@ record K3sUpgrade(Flavor flavor) implements Upgrade {
     return flavor.options(node).settings();
   }
 
-  /** Without its service, the upgrade cannot restart a node. */
   @Override
-  public List<UpgradeConflict> kubeletSettings(NodeShell node, KubernetesClient client) {
+  public Optional<String> missingService(NodeShell node) {
     return flavor.service(node).isPresent()
-        ? List.of()
-        : List.of(
-            new UpgradeConflict(
-                "node " + node.node(),
-                "an enabled systemd service whose name starts with " + flavor,
-                "no such service",
-                Optional.empty()));
+        ? Optional.empty()
+        : Optional.of("an enabled systemd service whose name starts with " + flavor);
   }
 
   @Override

@@ -28,13 +28,13 @@ public final class MachinePki {
   }
 
   /** The machines that can have a key: that control plane node first. */
-  static Signers holders(OperationContext context, NodeName first) {
+  public static Signers holders(OperationContext context, NodeName first) {
     Topology topology = context.cluster().topology();
     return Signers.of(topology, first, context::shell).orAny(topology, context::shell);
   }
 
   /** The keys of CAs that are missing on that control plane node and on all others. */
-  public static List<String> external(OperationContext context, NodeName node) {
+  static List<String> external(OperationContext context, NodeName node) {
     return holders(context, node)
         .missing(context.distribution().backup().keptElsewhere(context.shell(node)));
   }

@@ -1,13 +1,17 @@
 package dev.firedrill.operations.node;
 
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
+import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Asks the API server to evict pods ("API-initiated Eviction" in the Kubernetes documentation). */
@@ -60,31 +64,29 @@ public final class PodEviction {
         : refusal;
   }
 
-  /** The disruption budgets that select the pod. The API server evaluates their selectors. */
+  /** The disruption budgets that select the pod. */
   public List<PodDisruptionBudget> budgets(Pod pod) {
-    String namespace = pod.getMetadata().getNamespace();
-    return client
-        .policy()
-        .v1()
-        .podDisruptionBudget()
-        .inNamespace(namespace)
-        .list()
-        .getItems()
-        .stream()
-        .filter(budget -> budget.getSpec().getSelector() != null)
-        .filter(
-            budget ->
-                client
-                    .pods()
-                    .inNamespace(namespace)
-                    .withLabelSelector(budget.getSpec().getSelector())
-                    .withField("metadata.name", pod.getMetadata().getName())
-                    .list()
-                    .getItems()
-                    .stream()
-                    .findAny()
-                    .isPresent())
-        .toList();
+    return List.copyOf(budgets(pod.getMetadata().getNamespace(), List.of(pod)).keySet());
+  }
+
+  /**
+   * Each budget that selects some of these pods of a namespace, with the names of those pods. The
+   * API server evaluates the selectors.
+   */
+  public Map<PodDisruptionBudget, List<String>> budgets(String namespace, List<Pod> pods) {
+    List<String> names = pods.stream().map(PodRemoval::name).toList();
+    Map<PodDisruptionBudget, List<String>> found = new LinkedHashMap<>();
+    for (PodDisruptionBudget budget :
+        client.policy().v1().podDisruptionBudget().inNamespace(namespace).list().getItems()) {
+      LabelSelector selector = budget.getSpec().getSelector();
+      if (selector != null) {
+        client.pods().inNamespace(namespace).withLabelSelector(selector).list().getItems().stream()
+            .map(PodRemoval::name)
+            .filter(names::contains)
+            .forEach(name -> found.computeIfAbsent(budget, any -> new ArrayList<>()).add(name));
+      }
+    }
+    return found;
   }
 
   /** Sends a raw request, because the typed client returns false for every kind of refusal. */

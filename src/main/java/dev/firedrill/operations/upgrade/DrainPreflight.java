@@ -95,7 +95,9 @@ final class DrainPreflight {
     BigDecimal free = BigDecimal.ZERO;
     for (Node node : nodes) {
       String name = node.getMetadata().getName();
-      if (!name.equals(drained.value()) && !NodeObjects.isCordoned(node) && takesPods(node)) {
+      if (!name.equals(drained.value())
+          && !NodeObjects.isCordoned(node)
+          && NodeSelection.repelling(node).isEmpty()) {
         free = free.add(amount(node.getStatus().getAllocatable(), resource));
         free = free.subtract(requested(pods.getOrDefault(name, List.of()), resource));
       }
@@ -109,11 +111,6 @@ final class DrainPreflight {
         onlyWorker
             ? "the only worker node: only pods that tolerate the control plane taint can move"
             : free.toPlainString() + " free");
-  }
-
-  private static boolean takesPods(Node node) {
-    return node.getSpec().getTaints().stream()
-        .noneMatch(taint -> !taint.getEffect().equals("PreferNoSchedule"));
   }
 
   private static BigDecimal requested(List<Pod> pods, String resource) {

@@ -25,6 +25,9 @@ public record LoadImages(Version to) implements Operation {
   public String run(OperationContext context) {
     List<NodeName> nodes = context.cluster().topology().nodes();
     nodes.forEach(node -> context.cluster().releases().loadImages(node, to));
-    return "the container images of " + to + " are on " + nodes.size() + " nodes";
+    return context.distribution().installation().needsImages()
+        ? "the container images of " + to + " are on " + nodes.size() + " nodes"
+        : "%d nodes have the images that came with the release %s, if any; they pull the others when they need them"
+            .formatted(nodes.size(), to);
   }
 }

@@ -51,6 +51,7 @@ final class NodePreflight {
     for (Machine machine : context.cluster().topology().machines()) {
       if (machine.role() != NodeRole.ETCD) {
         inService(machine);
+        service(machine);
       }
       certificates(machine);
       if (machine.role() == NodeRole.CONTROL_PLANE) {
@@ -115,6 +116,17 @@ final class NodePreflight {
                     runtime + ", with which Firedrill cannot load images or restore etcd"));
   }
 
+  private void service(Machine machine) {
+    context
+        .distribution()
+        .upgrade()
+        .missingService(context.shell(machine.name()))
+        .ifPresent(
+            wanted ->
+                checks.check(
+                    "service", "node " + machine.name(), false, wanted, "no such service"));
+  }
+
   private void certificates(Machine machine) {
     Instant needed = context.now().plus(VALIDITY);
     for (NodeCertificate certificate :
@@ -152,7 +164,7 @@ final class NodePreflight {
           "the keys of all CAs",
           "without %s, the upgrade does not renew the certificates of that CA"
               .formatted(String.join(", ", keys)),
-          MachinePki.external(context, machine.name()).isEmpty()
+          MachinePki.holders(context, machine.name()).missing(keys).isEmpty()
               ? "copy these keys from the other control plane nodes first"
               : "let your external CA renew them before they expire");
     }

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.NodeSelector;
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
 import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.Toleration;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +21,16 @@ final class NodeSelection {
     return labels(node).entrySet().containsAll(wanted.entrySet());
   }
 
-  /** True if the pod has a toleration for the key of each taint that keeps pods away. */
-  static boolean tolerates(Pod pod, Node node) {
+  /** The taints that keep pods away from the node. */
+  static List<Taint> repelling(Node node) {
     return node.getSpec().getTaints().stream()
         .filter(taint -> !taint.getEffect().equals("PreferNoSchedule"))
+        .toList();
+  }
+
+  /** True if the pod has a toleration for the key of each taint that keeps pods away. */
+  static boolean tolerates(Pod pod, Node node) {
+    return repelling(node).stream()
         .allMatch(
             taint ->
                 pod.getSpec().getTolerations().stream()

@@ -1,8 +1,12 @@
 package dev.firedrill.operations.upgrade;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
 import dev.firedrill.operations.core.Checks;
 import dev.firedrill.operations.core.NodeObjects;
 import dev.firedrill.operations.node.DrainOptions;
+import dev.firedrill.operations.node.PodEviction;
 import dev.firedrill.operations.node.PodRemoval;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.Node;
@@ -13,13 +17,13 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeNodeAffinity;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -90,48 +94,27 @@ final class PinnedPods {
 
   /** A dry run answers for the first eviction. The next one waits for a replacement. */
   private void budgets(String node, List<Pod> pending) {
-    Map<String, List<String>> ready = new TreeMap<>();
-    pending.stream()
-        .filter(Readiness::isPodReady)
-        .forEach(
-            pod ->
-                ready
-                    .computeIfAbsent(pod.getMetadata().getNamespace(), any -> new ArrayList<>())
-                    .add(PodRemoval.name(pod)));
-    ready.values().removeIf(names -> names.size() < 2);
+    Map<String, List<Pod>> ready =
+        pending.stream()
+            .filter(Readiness::isPodReady)
+            .collect(groupingBy(pod -> pod.getMetadata().getNamespace(), TreeMap::new, toList()));
+    ready.values().removeIf(pods -> pods.size() < 2);
     ready.forEach(
-        (namespace, names) ->
-            client
-                .policy()
-                .v1()
-                .podDisruptionBudget()
-                .inNamespace(namespace)
-                .list()
-                .getItems()
-                .stream()
-                .filter(
-                    budget -> budget.getSpec().getSelector() != null && budget.getStatus() != null)
-                .forEach(budget -> budget(node, budget, names)));
+        (namespace, pods) ->
+            new PodEviction(client)
+                .budgets(namespace, pods)
+                .forEach((budget, covered) -> budget(node, budget, covered)));
   }
 
-  private void budget(String node, PodDisruptionBudget budget, List<String> pending) {
-    String namespace = budget.getMetadata().getNamespace();
-    List<String> covered =
-        client
-            .pods()
-            .inNamespace(namespace)
-            .withLabelSelector(budget.getSpec().getSelector())
-            .list()
-            .getItems()
-            .stream()
-            .map(PodRemoval::name)
-            .filter(pending::contains)
-            .toList();
-    int allowed = Objects.requireNonNullElse(budget.getStatus().getDisruptionsAllowed(), 0);
+  private void budget(String node, PodDisruptionBudget budget, List<String> covered) {
+    int allowed =
+        Optional.ofNullable(budget.getStatus())
+            .map(PodDisruptionBudgetStatus::getDisruptionsAllowed)
+            .orElse(0);
     if (allowed > 0 && covered.size() > allowed) {
       checks.check(
           "disruption budget",
-          "%s/%s".formatted(namespace, budget.getMetadata().getName()),
+          "%s/%s".formatted(budget.getMetadata().getNamespace(), budget.getMetadata().getName()),
           false,
           "another node for these pods, or a budget that permits %d evictions"
               .formatted(covered.size()),

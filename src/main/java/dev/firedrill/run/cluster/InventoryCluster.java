@@ -217,22 +217,16 @@ public record InventoryCluster(SshCluster cluster, Distribution distribution)
     }
   }
 
-  /** True if the API server now names nodes that were unknown at the start. */
-  public boolean missesNodes() {
-    return !UnlistedNodes.of(cluster.topology(), cluster.kubernetes().client())
-        .orElse(List.of())
-        .isEmpty();
-  }
-
   /**
    * Asks the API server for the nodes again.
    *
+   * @param answerNeeded false to accept that it does not answer
    * @throws CommandRefused if it does not answer, or knows more nodes than at the start
    */
-  public void requireAllNodes() {
+  public void requireAllNodes(boolean answerNeeded) {
     if (UnlistedNodes.of(cluster.topology(), cluster.kubernetes().client())
-        .filter(List::isEmpty)
-        .isEmpty()) {
+        .map(unlisted -> !unlisted.isEmpty())
+        .orElse(answerNeeded)) {
       throw new CommandRefused(
           List.of(
               "cluster %s: the API server did not answer, so nodes other than %s are unknown. Next: repeat the command when it answers"

@@ -118,6 +118,16 @@ class SshReleasesTest {
   }
 
   @Test
+  void a_wrong_download_is_not_installed() throws IOException {
+    complete();
+    Files.writeString(release.resolve("kubelet"), "kubelet of v1.29.8");
+    Files.writeString(release.resolve("kubectl"), "Not Found");
+    assertThat(releases.missing(TO))
+        .hasSize(2)
+        .allMatch(each -> each.contains("does not contain the version v1.30.4"));
+  }
+
+  @Test
   void packages_that_apt_can_update_are_reported() throws IOException {
     complete();
     server.program("dpkg-query", "printf 'hold kubeadm\\ninstall kubelet\\n'; exit 1");
@@ -210,6 +220,7 @@ class SshReleasesTest {
     return ByteBuffer.allocate(64)
         .put(new byte[] {0x7f, 'E', 'L', 'F', 2, 1})
         .put(18, (byte) machine)
+        .put(32, "v1.30.4".getBytes(StandardCharsets.UTF_8))
         .array();
   }
 

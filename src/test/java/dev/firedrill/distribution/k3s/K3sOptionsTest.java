@@ -135,11 +135,11 @@ class K3sOptionsTest {
   void the_service_of_an_agent_can_have_another_name() {
     K3sUpgrade upgrade = new K3sUpgrade(Flavor.K3S);
     shell.refusing("systemctl is-enabled");
-    assertThat(upgrade.kubeletSettings(shell, null)).hasSize(1);
+    assertThat(upgrade.missingService(shell)).isPresent();
 
     shell.answering("ls /etc/systemd/system", "k3s-node.service\nk3s-node.service.env\n");
     file(UNIT, "ExecStart=/usr/local/bin/k3s agent --server https://10.0.0.1:6443");
-    assertThat(upgrade.kubeletSettings(shell, null)).isEmpty();
+    assertThat(upgrade.missingService(shell)).isEmpty();
     upgrade.applyToNode(shell, null);
     assertThat(shell.lines()).noneMatch(line -> line.startsWith("systemctl restart"));
     upgrade.restartAgent(shell);
