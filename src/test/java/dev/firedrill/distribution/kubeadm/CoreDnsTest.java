@@ -132,4 +132,14 @@ class CoreDnsTest {
     assertThat(CoreDns.of(client).ignoredChecks())
         .containsExactly("CoreDNSMigration", "CoreDNSUnsupportedPlugins");
   }
+
+  @Test
+  void with_v1beta3_an_add_on_stays_away_if_its_config_map_is_missing() {
+    StoredConfiguration stored = StoredConfiguration.parse("apiVersion: kubeadm.k8s.io/v1beta3");
+    client.apps().deployments().inNamespace(SYSTEM).withName("coredns").delete();
+    assertThat(AddOnSettings.returning(client, stored))
+        .containsEntry("CoreDNS", "delete the ConfigMap coredns");
+    client.configMaps().inNamespace(SYSTEM).withName("coredns").delete();
+    assertThat(AddOnSettings.returning(client, stored)).isEmpty();
+  }
 }

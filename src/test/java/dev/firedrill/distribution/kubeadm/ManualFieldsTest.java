@@ -125,6 +125,22 @@ class ManualFieldsTest {
   }
 
   @Test
+  void the_patch_of_etcd_has_the_volumes_of_the_operator() {
+    String manifest =
+        """
+        spec:
+          containers:
+            - name: etcd
+              volumeMounts: [{name: etcd-data, mountPath: /var/lib/etcd}, {name: wal, mountPath: /wal}]
+          volumes: [{name: etcd-data, hostPath: {path: /var/lib/etcd}}, {name: wal, hostPath: {path: /ssd/wal}}]
+        """;
+    StaticPod etcd = StaticPod.parse("etcd.yaml", manifest.getBytes(StandardCharsets.UTF_8));
+    assertThat(new ManifestPatch(etcd, "etcd", StoredConfiguration.parse("{}")).json().toString())
+        .contains("\"/wal\"", "/ssd/wal")
+        .doesNotContain("etcd-data");
+  }
+
+  @Test
   void an_add_on_gets_its_settings_back_and_keeps_the_new_image() {
     ObjectNode old =
         object(
