@@ -16,7 +16,7 @@ public record NetworkProbe(NodeShell shell, List<String> entry) {
   /** A query for an A or AAAA record (RFC 1035). Byte 7 of the response counts the answers. */
   private static final String LOOKUP =
       """
-   exec 3<>"/dev/udp/$1/53" || exit 1
+   exec 3<>"/dev/udp/$1/$4" || exit 1
    printf "\\0\\1\\1\\0\\0\\1\\0\\0\\0\\0\\0\\0$2\\0\\0$3\\0\\1" | dd bs=512 iflag=fullblock status=none >&3
    [ "0$(dd bs=512 count=1 status=none <&3 | od -An -tu1 -j7 -N1 | tr -d ' ')" -gt 0 ]
    """;
@@ -62,14 +62,15 @@ public record NetworkProbe(NodeShell shell, List<String> entry) {
   }
 
   /** True if that DNS server answers with an address within 2 s. */
-  public boolean resolves(String server, String name) {
+  public boolean resolves(String server, int port, String name) {
     return run(
         LOOKUP,
         server,
         Stream.of(name.split("\\."))
             .map(label -> "\\%03o%s".formatted(label.length(), label))
             .collect(Collectors.joining()),
-        server.contains(":") ? "\\034" : "\\001");
+        server.contains(":") ? "\\034" : "\\001",
+        String.valueOf(port));
   }
 
   private boolean run(String script, String... arguments) {

@@ -1,5 +1,7 @@
 package dev.firedrill.distribution;
 
+import java.util.stream.Stream;
+
 /**
  * The location of a certificate on a node.
  *
@@ -28,6 +30,17 @@ public record CertificatePlace(String name, String file, String authority, Kind 
      * JSON.
      */
     SELF_RENEWED
+  }
+
+  /** The files among these that can have a certificate of the operator. */
+  public static Stream<CertificatePlace> among(Stream<String> files) {
+    return files
+        .distinct()
+        .filter(file -> !file.matches(".*\\.(ya?ml|json|conf|key|csv)"))
+        .map(
+            file ->
+                new CertificatePlace(
+                    file.substring(file.lastIndexOf('/') + 1), file, "", Kind.LEAF));
   }
 
   /** False if the server renews the certificate automatically. */

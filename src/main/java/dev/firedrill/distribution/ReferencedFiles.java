@@ -23,6 +23,11 @@ public final class ReferencedFiles {
 
   private ReferencedFiles() {}
 
+  /** True if a component of Kubernetes reads the file that a flag with this name has as value. */
+  public static boolean isInput(String flag) {
+    return flag.matches("(?!log-file|lock-file).*(file|config|-key|-certificate|-authority)");
+  }
+
   /**
    * The contents by path. A path that is no file is left out.
    *

@@ -138,6 +138,9 @@ public interface Upgrade {
     return Optional.empty();
   }
 
+  /** The files that the options of a machine name, and that it does not have. */
+  List<String> missingFiles(NodeShell machine, NodeRole role);
+
   /** How the kubelet on that node differs from the configuration that all kubelets share. */
   default List<UpgradeConflict> kubeletSettings(NodeShell node, KubernetesClient client) {
     return List.of();

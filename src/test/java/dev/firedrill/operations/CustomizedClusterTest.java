@@ -13,6 +13,7 @@ import dev.firedrill.distribution.kubeadm.KubeadmDistribution;
 import dev.firedrill.model.NodeName;
 import dev.firedrill.model.Topology;
 import dev.firedrill.model.Version;
+import dev.firedrill.operations.backup.BackUpConfiguration;
 import dev.firedrill.operations.backup.BackUpEtcd;
 import dev.firedrill.operations.backup.RestoreEtcd;
 import dev.firedrill.operations.certificates.CertificateReport;
@@ -218,5 +219,22 @@ class CustomizedClusterTest {
     shell().write(pki + "apiserver.crt", longer.getBytes(US_ASCII), "0644");
     assertThatThrownBy(() -> preflight.run(context))
         .hasMessageContaining("certificateValidityPeriod");
+  }
+
+  @Test
+  void a_missing_file_of_a_flag_fails_the_preflight_and_is_named_by_the_backup() {
+    String file = "/etc/kubernetes/pki/oidc.pem";
+    Preflight preflight = new Preflight(VERSION, VERSION, Preflight.ANY_BACKUP, DrainOptions.NONE);
+    shell().write(file, shell().read("/etc/kubernetes/pki/ca.crt"), "0600");
+    replace(
+        MANIFESTS + "kube-apiserver.yaml",
+        "--secure-port=6443",
+        "--secure-port=6443\n    - --oidc-ca-file=" + file);
+    pass(Duration.ofMinutes(1));
+    assertThatThrownBy(() -> preflight.run(context)).hasMessageNotContaining("cannot restart");
+    RequiredCommand.run(shell(), RequiredCommand.remove(file));
+    assertThatThrownBy(() -> preflight.run(context)).hasMessageContaining(file + ", without which");
+    new BackUpEtcd().run(context);
+    assertThat(new BackUpConfiguration().run(context)).contains(file + ", which does not exist");
   }
 }

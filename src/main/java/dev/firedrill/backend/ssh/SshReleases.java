@@ -87,6 +87,15 @@ final class SshReleases implements ReleaseSource {
       SshShell shell = shells.apply(machine.name());
       List<String> missing = missingFiles(version, Architecture.of(shell));
       updatedByApt(shell).ifPresent(missing::add);
+      installation.programs().stream()
+          .map(program -> installation.path(shell, program).replaceFirst("/[^/]*$", "/"))
+          .distinct()
+          .filter(place -> !shell.run(Command.of("test", "-w", place)).succeeded())
+          .forEach(
+              place ->
+                  missing.add(
+                      "node %s: %s is not writable; mount it read-write"
+                          .formatted(machine.name(), place)));
       if (machine.role() == NodeRole.CONTROL_PLANE) {
         installation.tools().stream()
             .filter(tool -> shell.find(tool).isEmpty())

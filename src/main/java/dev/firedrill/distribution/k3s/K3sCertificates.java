@@ -38,7 +38,8 @@ record K3sCertificates(Flavor flavor) implements Certificates {
 
   @Override
   public List<NodeCertificate> inUse(NodeShell node, NodeRole role) {
-    K3sFiles paths = flavor.files(node);
+    K3sOptions options = flavor.options(node);
+    K3sFiles paths = options.files();
     if (flavor.service(node).isPresent() && !RequiredCommand.exists(node, paths.agent())) {
       throw UnexpectedContent.on(
           node.node(),
@@ -47,8 +48,13 @@ record K3sCertificates(Flavor flavor) implements Certificates {
           "no such folder",
           "write the folder that " + flavor + " uses as \"data-dir\" into " + flavor.config());
     }
+    List<CertificatePlace> own = K3sPlaces.of(paths, role);
+    Stream<String> named =
+        options
+            .inputs(role)
+            .filter(file -> own.stream().noneMatch(place -> place.file().equals(file)));
     return Stream.concat(
-            K3sPlaces.of(paths, role).stream()
+            Stream.concat(own.stream(), CertificatePlace.among(named))
                 .flatMap(place -> CertificateFiles.read(node, place).stream()),
             K3sPlaces.served(flavor, role).stream().flatMap(served -> served.on(node).stream()))
         .toList();

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.commandline.SystemdUnit;
 import dev.firedrill.commandline.UnexpectedContent;
+import dev.firedrill.distribution.ReferencedFiles;
+import dev.firedrill.model.NodeRole;
 import dev.firedrill.ports.NodeShell;
 import dev.firedrill.release.ComponentSettings;
 import java.io.IOException;
@@ -41,6 +43,8 @@ final class K3sOptions {
           "_DATASTORE_ENDPOINT",
           "node-name",
           "_NODE_NAME",
+          "token-file",
+          "_TOKEN_FILE",
           SERVER,
           "_URL");
 
@@ -158,6 +162,26 @@ final class K3sOptions {
                     .matches("(.*-)?log(-path|-file)?|write-kubeconfig|cluster-reset-restore-path"))
         .flatMap(each -> Stream.of(each.getValue().split("[,:]")))
         .filter(path -> path.matches("/[^/].*"));
+  }
+
+  /** The files without which k3s does not start. An agent ignores the options of servers. */
+  Stream<String> inputs(NodeRole role) {
+    boolean server = role == NodeRole.CONTROL_PLANE;
+    Stream<String> own =
+        Stream.of(
+                "token-file", "flannel-conf", "flannel-cni-conf", "resolv-conf", "agent-token-file")
+            .filter(name -> server || !name.startsWith("agent"))
+            .flatMap(name -> value(name).stream());
+    Stream<String> ofComponents =
+        settings().stream()
+            .filter(each -> server || each.program().matches("kubelet|kube-proxy"))
+            .flatMap(each -> each.values().entrySet().stream())
+            .filter(flag -> ReferencedFiles.isInput(flag.getKey()))
+            .flatMap(flag -> Stream.of(flag.getValue().split("[,:]")));
+    return Stream.concat(own, ofComponents)
+        .filter(path -> path.matches("/[^/].*"))
+        .distinct()
+        .sorted();
   }
 
   /** The paths that follow from the options. */

@@ -1,5 +1,6 @@
 package dev.firedrill.distribution.k3s;
 
+import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.commandline.UnexpectedContent;
 import dev.firedrill.distribution.Upgrade;
 import dev.firedrill.model.Component;
@@ -43,6 +44,15 @@ record K3sUpgrade(Flavor flavor) implements Upgrade {
     return flavor.service(node).isPresent()
         ? Optional.empty()
         : Optional.of("an enabled systemd service whose name starts with " + flavor);
+  }
+
+  @Override
+  public List<String> missingFiles(NodeShell machine, NodeRole role) {
+    return flavor
+        .options(machine)
+        .inputs(role)
+        .filter(file -> !RequiredCommand.exists(machine, file))
+        .toList();
   }
 
   @Override

@@ -137,15 +137,10 @@ record CertificatePlaces(NodeFiles files) {
    * certificate.
    */
   List<CertificatePlace> additional(NodeShell node) {
-    return SavedSettings.PROGRAMS.stream()
-        .flatMap(program -> StaticPod.find(node, program).stream())
-        .flatMap(NamedFiles::of)
-        .distinct()
-        .filter(file -> !file.matches(".*\\.(ya?ml|json|conf|key|csv)"))
-        .map(
-            file ->
-                new CertificatePlace(
-                    file.substring(file.lastIndexOf('/') + 1), file, "", Kind.LEAF))
+    return CertificatePlace.among(
+            SavedSettings.PROGRAMS.stream()
+                .flatMap(program -> StaticPod.find(node, program).stream())
+                .flatMap(NamedFiles::of))
         .toList();
   }
 }

@@ -95,6 +95,11 @@ final class KubeadmUpgrade implements Upgrade {
   }
 
   @Override
+  public List<String> missingFiles(NodeShell machine, NodeRole role) {
+    return role == NodeRole.WORKER ? List.of() : NamedFiles.missingOn(machine);
+  }
+
+  @Override
   public List<ReplacedFlag> replacedFlags(NodeShell controlPlane, KubernetesClient client) {
     return KubeadmSettings.configuration(client)
         .map(stored -> ManualFlags.replaced(controlPlane, stored))

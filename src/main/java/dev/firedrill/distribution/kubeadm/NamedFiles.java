@@ -1,5 +1,6 @@
 package dev.firedrill.distribution.kubeadm;
 
+import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.distribution.ReferencedFiles;
 import dev.firedrill.ports.NodeShell;
 import java.util.LinkedHashMap;
@@ -12,8 +13,6 @@ import java.util.stream.Stream;
 /** The files that a component reads and that kubeadm does not create, such as an audit policy. */
 final class NamedFiles {
 
-  private static final String FLAG = ".*(file|config|-key|-certificate|-authority)";
-
   private static final String OF_KUBEADM =
       ".*/((ca|sa|apiserver.*|front-proxy-.*|server|peer)\\.(crt|key|pub)|(controller-manager|scheduler)\\.conf)";
 
@@ -22,6 +21,16 @@ final class NamedFiles {
   /** The files that flags name, as paths on the node. */
   static Stream<String> of(StaticPod pod) {
     return inContainer(pod).map(pod::onNode).distinct();
+  }
+
+  /** Those that the components of the node need from its disk, and that are not there. */
+  static List<String> missingOn(NodeShell node) {
+    return SavedSettings.PROGRAMS.stream()
+        .flatMap(program -> StaticPod.find(node, program).stream())
+        .flatMap(pod -> inContainer(pod).flatMap(path -> pod.mountedFrom(path).stream()))
+        .distinct()
+        .filter(file -> !RequiredCommand.exists(node, file))
+        .toList();
   }
 
   /**
@@ -45,7 +54,7 @@ final class NamedFiles {
     Map<String, String> manual = ManualFlags.of(pod);
     return pod.flags().keySet().stream()
         .sorted()
-        .filter(flag -> flag.matches(FLAG))
+        .filter(ReferencedFiles::isInput)
         .flatMap(
             flag -> {
               List<String> values = pod.values(flag);

@@ -160,11 +160,16 @@ record StaticPod(String file, Pod pod) {
 
   /** The path on the node of a path in the container. */
   String onNode(String path) {
+    return mountedFrom(path).orElse(path);
+  }
+
+  /** The same; empty if the path is in a volume of the pod alone, such as an emptyDir. */
+  Optional<String> mountedFrom(String path) {
     return container().getVolumeMounts().stream()
         .filter(mount -> (path + "/").startsWith(folder(mount)))
         .max(Comparator.comparingInt(mount -> mount.getMountPath().length()))
-        .flatMap(mount -> source(mount).map(source -> source + path.substring(end(mount))))
-        .orElse(path);
+        .map(mount -> source(mount).map(source -> source + path.substring(end(mount))))
+        .orElse(Optional.of(path));
   }
 
   private static String folder(VolumeMount mount) {

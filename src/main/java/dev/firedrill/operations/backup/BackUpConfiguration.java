@@ -1,6 +1,7 @@
 package dev.firedrill.operations.backup;
 
 import dev.firedrill.backup.BackupPart;
+import dev.firedrill.history.StepAdvice;
 import dev.firedrill.model.NodeName;
 import dev.firedrill.model.NodeRole;
 import dev.firedrill.operations.core.Operation;
@@ -8,6 +9,7 @@ import dev.firedrill.operations.core.OperationContext;
 import dev.firedrill.operations.core.OperationFailed;
 import dev.firedrill.operations.core.WorkingControlPlane;
 import dev.firedrill.ports.NodeShell;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -29,6 +31,7 @@ public record BackUpConfiguration() implements Operation {
     BackupWriter taken =
         new BackupWriter(
             context, BackupPart.CONFIGURATION, context.shell(WorkingControlPlane.of(context)));
+    List<String> advice = new ArrayList<>();
     for (NodeName node : nodes) {
       NodeShell shell = context.shell(node);
       NodeRole role = context.cluster().topology().machine(node).role();
@@ -43,10 +46,21 @@ public record BackUpConfiguration() implements Operation {
                 + " up again");
       }
       files.forEach((path, content) -> taken.add(node, name(node, path), content));
+      context
+          .distribution()
+          .upgrade()
+          .missingFiles(shell, role)
+          .forEach(
+              file ->
+                  advice.add(
+                      "node %s: an option names %s, which does not exist; restore it and back up again"
+                          .formatted(node, file)));
     }
     taken.commit();
-    return "%d files of %s copied to the backup set, %s"
-        .formatted(taken.files(), nodes, context.backups().protection());
+    return StepAdvice.append(
+        "%d files of %s copied to the backup set, %s"
+            .formatted(taken.files(), nodes, context.backups().protection()),
+        advice);
   }
 
   /** The name in the backup set of the file with that path on a node. */

@@ -8,8 +8,11 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The DNS server of a cluster: the address of its Service, and the domain in its Corefile. */
-public record ClusterDns(String address, String domain) {
+/**
+ * The DNS server of a cluster: the name and address of its Service, and the domain in its Corefile.
+ */
+public record ClusterDns(String service, String address, String domain) {
+  private static final int PORT = 53;
   private static final Pattern ZONE = Pattern.compile("(?m)^\\s*kubernetes\\s+([\\w.-]*\\w)");
 
   /**
@@ -20,14 +23,11 @@ public record ClusterDns(String address, String domain) {
   public static ClusterDns of(KubernetesClient client) {
     ConfigMap map = client.configMaps().inNamespace("kube-system").withName("coredns").get();
     Matcher zone = ZONE.matcher(map == null ? "" : map.getData().getOrDefault("Corefile", ""));
-    String address =
+    Service service =
         client.services().inNamespace("kube-system").list().getItems().stream()
-            .map(Service::getSpec)
+            .filter(each -> !"None".equals(each.getSpec().getClusterIP()))
             .filter(
-                spec ->
-                    !"None".equals(spec.getClusterIP())
-                        && spec.getPorts().stream().anyMatch(port -> port.getPort() == 53))
-            .map(spec -> spec.getClusterIP())
+                each -> each.getSpec().getPorts().stream().anyMatch(port -> port.getPort() == PORT))
             .findFirst()
             .orElseThrow(
                 () ->
@@ -36,11 +36,19 @@ public record ClusterDns(String address, String domain) {
                         "a Service with port 53 in kube-system",
                         "none",
                         "install a DNS server"));
-    return new ClusterDns(address, zone.find() ? zone.group(1) : "cluster.local");
+    return new ClusterDns(
+        service.getMetadata().getName(),
+        service.getSpec().getClusterIP(),
+        zone.find() ? zone.group(1) : "cluster.local");
   }
 
   /** True if the probe can resolve the name of the API server. */
   public boolean answers(NetworkProbe probe) {
-    return probe.resolves(address, "kubernetes.default.svc." + domain);
+    return answers(probe, address, PORT);
+  }
+
+  /** The same for one DNS pod. */
+  boolean answers(NetworkProbe probe, String server, int port) {
+    return probe.resolves(server, port, "kubernetes.default.svc." + domain);
   }
 }

@@ -1,7 +1,5 @@
 package dev.firedrill.operations.cluster;
 
-import dev.firedrill.commandline.NetworkProbe;
-import dev.firedrill.model.NodeName;
 import dev.firedrill.operations.core.OperationContext;
 import dev.firedrill.wait.Condition;
 import dev.firedrill.wait.Poll;
@@ -10,9 +8,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
-import java.util.List;
 
-/** Resolves a name with the cluster DNS, in a temporary pod. Without its image, each node asks. */
+/** Resolves a name with the cluster DNS, in a temporary pod. */
 final class DnsProbe {
 
   static final String NAME = "kubernetes.default.svc.cluster.local";
@@ -38,9 +35,6 @@ final class DnsProbe {
   }
 
   Answer ask() {
-    if (!context.cluster().isRehearsal()) {
-      return fromNodes();
-    }
     remove();
     try {
       client.resource(pod()).create();
@@ -101,25 +95,5 @@ final class DnsProbe {
         .endContainer()
         .endSpec()
         .build();
-  }
-
-  private Answer fromNodes() {
-    ClusterDns dns = ClusterDns.of(client);
-    try {
-      for (NodeName node : context.cluster().topology().nodes()) {
-        context.await(
-            new Condition<>(
-                "answering node " + node,
-                "the DNS server " + dns.address(),
-                () ->
-                    Poll.when(
-                        dns.answers(new NetworkProbe(context.shell(node), List.of())),
-                        () -> "no address")),
-            LIMIT);
-      }
-      return new Answer(true, "an address, asked from each node in place of a pod");
-    } catch (WaitTimeout waited) {
-      return new Answer(false, waited.getMessage());
-    }
   }
 }

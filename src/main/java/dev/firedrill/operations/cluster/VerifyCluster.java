@@ -151,6 +151,10 @@ public record VerifyCluster(Version to, Version kubelets, Version workers) imple
   }
 
   private static void dns(OperationContext context, Checks checks, KubernetesClient client) {
+    if (!context.cluster().isRehearsal()) {
+      new NodeDns(context, checks).verify();
+      return;
+    }
     DnsProbe probe = new DnsProbe(context, client);
     DnsProbe.Answer answer = probe.ask();
     checks.check("DNS from a pod", DnsProbe.NAME, answer.resolved(), "an address", answer.text());

@@ -4,6 +4,7 @@ import dev.firedrill.distribution.NodeCertificate;
 import dev.firedrill.model.Machine;
 import dev.firedrill.model.NodeRole;
 import dev.firedrill.operations.backup.MachinePki;
+import dev.firedrill.operations.cluster.NodeDns;
 import dev.firedrill.operations.cluster.SystemDaemonSets;
 import dev.firedrill.operations.cluster.SystemPods;
 import dev.firedrill.operations.core.Checks;
@@ -53,6 +54,7 @@ final class NodePreflight {
         inService(machine);
         service(machine);
       }
+      files(machine);
       certificates(machine);
       if (machine.role() == NodeRole.CONTROL_PLANE) {
         externalAuthorities(machine);
@@ -63,11 +65,13 @@ final class NodePreflight {
           .growingFolders(context.shell(machine.name()))
           .forEach(folder -> disk(machine, folder));
     }
-    addOns();
+    if (addOns() && !context.cluster().isRehearsal()) {
+      new NodeDns(context, checks).preflight();
+    }
   }
 
-  /** The upgrade waits for them after each control plane node. */
-  private void addOns() {
+  /** The upgrade waits for them after each control plane node. True if they are ready. */
+  private boolean addOns() {
     Condition<Boolean> rolledOut =
         SystemDaemonSets.rolledOut(context.cluster().kubernetes().client());
     String observed = rolledOut.expected();
@@ -84,12 +88,9 @@ final class NodePreflight {
           e.getMessage()
               + ". The upgrade waits for the control plane, DNS, kube-proxy, the pod network and pods with the priority system-node-critical: read their logs and repair them";
     }
-    checks.check(
-        "essential pods",
-        "the cluster",
-        observed.equals(rolledOut.expected()),
-        rolledOut.expected(),
-        observed);
+    boolean ready = observed.equals(rolledOut.expected());
+    checks.check("essential pods", "the cluster", ready, rolledOut.expected(), observed);
+    return ready;
   }
 
   private void inService(Machine machine) {
@@ -125,6 +126,22 @@ final class NodePreflight {
             wanted ->
                 checks.check(
                     "service", "node " + machine.name(), false, wanted, "no such service"));
+  }
+
+  private void files(Machine machine) {
+    context
+        .distribution()
+        .upgrade()
+        .missingFiles(context.shell(machine.name()), machine.role())
+        .forEach(
+            file ->
+                checks.check(
+                    "files that options name",
+                    "node " + machine.name(),
+                    false,
+                    "the file %s, without which the node cannot restart; restore it, or remove its option"
+                        .formatted(file),
+                    "no such file"));
   }
 
   private void certificates(Machine machine) {

@@ -25,8 +25,8 @@ public record UpgradeControlPlane(NodeName name, Version to) implements Operatio
   public List<String> changes() {
     return List.of(
         "node " + name + " gets the installer and the images of " + to,
-        "the control plane components on node " + name + " restart one by one at " + to,
-        "the certificates on this node are renewed, unless their CA is external");
+        "the control plane components on node " + name + " restart at " + to,
+        "the installer can renew the certificates on this node");
   }
 
   @Override

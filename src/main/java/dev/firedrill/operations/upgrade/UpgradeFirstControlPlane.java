@@ -28,10 +28,10 @@ public record UpgradeFirstControlPlane(NodeName name, Version to) implements Ope
   public List<String> changes() {
     return List.of(
         "node " + name + " gets the installer and the images of " + to,
-        "the control plane components on node " + name + " restart one by one at " + to,
+        "the control plane components on node " + name + " restart at " + to,
         "the cluster configuration changes to "
             + to
-            + "; the certificates on this node are renewed, unless their CA is external");
+            + "; the installer can renew the certificates on this node");
   }
 
   @Override

@@ -42,6 +42,8 @@ class SshReleasesTest {
   void serve() throws Exception {
     server = TestSshServer.start(folder.resolve("server"));
     server.program("dpkg-query", "exit 1");
+    server.program("kubeadm", "true");
+    server.program("kubectl", "true");
     connection = server.connection();
     release = Files.createDirectories(folder.resolve("releases/v1.30.4"));
     installed = Files.createDirectories(folder.resolve("bin"));
@@ -125,6 +127,16 @@ class SshReleasesTest {
     assertThat(releases.missing(TO))
         .hasSize(2)
         .allMatch(each -> each.contains("does not contain the version v1.30.4"));
+  }
+
+  @Test
+  void a_folder_that_cannot_take_the_program_is_reported() throws IOException {
+    complete();
+    Files.delete(installed);
+    assertThat(releases.missing(TO))
+        .singleElement()
+        .asString()
+        .contains(installed + "/ is not writable");
   }
 
   @Test
@@ -226,6 +238,7 @@ class SshReleasesTest {
 
   @Test
   void k3s_needs_one_program_and_no_images() throws IOException {
+    Files.writeString(folder.resolve("unit"), "ExecStart=" + installed.resolve("k3s"));
     server.program("etcdctl", "true");
     server.program("etcdutl", "true");
     SshReleases k3s = releases(new K3sDistribution().installation());

@@ -145,4 +145,27 @@ class K3sOptionsTest {
     upgrade.restartAgent(shell);
     assertThat(shell.lines()).contains("systemctl restart k3s-node");
   }
+
+  @Test
+  void files_that_the_next_start_needs_are_missed() {
+    file(UNIT + ".env", "K3S_TOKEN_FILE=/run/token\n");
+    file(
+        Flavor.K3S.config(),
+        "kube-apiserver-arg: [audit-policy-file=/a.yaml, audit-log-path=/a.log]");
+    K3sUpgrade upgrade = new K3sUpgrade(Flavor.K3S);
+    assertThat(upgrade.missingFiles(shell, NodeRole.CONTROL_PLANE))
+        .containsExactly("/a.yaml", "/run/token");
+    assertThat(upgrade.missingFiles(shell, NodeRole.WORKER)).containsExactly("/run/token");
+    file("/run/token", "secret");
+    assertThat(upgrade.missingFiles(shell, NodeRole.WORKER)).isEmpty();
+  }
+
+  @Test
+  void a_certificate_that_a_flag_names_is_read() {
+    file(Flavor.K3S.config(), "kube-apiserver-arg: [oidc-ca-file=/srv/oidc.crt]");
+    file("/data/k3s/agent", "");
+    file("/srv/oidc.crt", "-----BEGIN CERTIFICATE-----");
+    assertThatThrownBy(() -> new K3sCertificates(Flavor.K3S).inUse(shell, NodeRole.CONTROL_PLANE))
+        .hasMessageContaining("/srv/oidc.crt");
+  }
 }
