@@ -30,10 +30,10 @@ public interface Backup {
   }
 
   /**
-   * The files of {@link #identity} that a working control plane node lacks on purpose: the keys of
-   * external CAs.
+   * The files of {@link #identity} that a working machine lacks on purpose: the keys of external
+   * CAs.
    */
-  default List<String> keptElsewhere(NodeShell controlPlane) {
+  default List<String> keptElsewhere(NodeShell machine) {
     return List.of();
   }
 

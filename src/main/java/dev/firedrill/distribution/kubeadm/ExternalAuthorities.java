@@ -35,7 +35,7 @@ final class ExternalAuthorities {
     return places().stream()
         .filter(place -> place.kind() == Kind.AUTHORITY)
         .map(CertificatePlace::authority)
-        .filter(this::isExternal)
+        .filter(NodeFiles.on(node).hasOnlyEtcd() ? this::lacksKey : this::isExternal)
         .map(authority -> authority + ".key")
         .toList();
   }
@@ -69,7 +69,11 @@ final class ExternalAuthorities {
   private boolean isExternal(String authority) {
     NodeFiles files = NodeFiles.on(node);
     return !(authority.equals(files.etcdPki() + "/ca") && files.hasExternalEtcd())
-        && RequiredCommand.exists(node, authority + ".crt")
+        && lacksKey(authority);
+  }
+
+  private boolean lacksKey(String authority) {
+    return RequiredCommand.exists(node, authority + ".crt")
         && !RequiredCommand.exists(node, authority + ".key");
   }
 

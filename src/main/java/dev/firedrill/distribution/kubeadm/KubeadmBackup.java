@@ -87,8 +87,8 @@ final class KubeadmBackup implements Backup {
   }
 
   @Override
-  public List<String> keptElsewhere(NodeShell controlPlane) {
-    return new ExternalAuthorities(controlPlane).keys();
+  public List<String> keptElsewhere(NodeShell machine) {
+    return new ExternalAuthorities(machine).keys();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.firedrill.distribution.kubeadm;
 
 import dev.firedrill.commandline.Etcd;
+import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.commandline.SystemdUnit;
 import dev.firedrill.commandline.UnexpectedContent;
 import dev.firedrill.distribution.AuditLog;
@@ -24,6 +25,7 @@ import dev.firedrill.ports.Installation;
 import dev.firedrill.ports.NodeShell;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 
 /** Clusters created by kubeadm. */
 public final class KubeadmDistribution implements Distribution {
@@ -52,6 +54,17 @@ public final class KubeadmDistribution implements Distribution {
           "etcd",
           "a static pod",
           "a systemd service, which Firedrill cannot back up or upgrade",
+          OTHER_TOOLS);
+    }
+    NodeFiles files = NodeFiles.on(machine);
+    Optional<String> authority = files.path(NodeFiles.ETCD, "trusted-ca-file");
+    if (authority.filter(file -> !file.endsWith("/ca.crt")).isPresent()
+        && !RequiredCommand.exists(machine, files.etcdPki() + "/ca.crt")) {
+      throw UnexpectedContent.on(
+          machine.node(),
+          "the certificates of etcd",
+          "the file names of kubeadm, such as ca.crt and healthcheck-client.crt",
+          authority.get() + ", so kubeadm does not manage them",
           OTHER_TOOLS);
     }
     KubeadmSettings.effective(

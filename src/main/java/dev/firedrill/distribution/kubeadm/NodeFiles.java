@@ -57,7 +57,10 @@ final class NodeFiles {
 
   /** The folder of the certificates; {@code certificatesDir} in kubeadm's configuration. */
   String pki() {
-    return path(API_SERVER, "client-ca-file")
+    // Operators often set client-ca-file to a bundle of their own.
+    return path(API_SERVER, "kubelet-client-certificate")
+        .filter(file -> file.endsWith("/apiserver-kubelet-client.crt"))
+        .or(() -> path(API_SERVER, "client-ca-file"))
         .or(this::kubeletsAuthority)
         .or(() -> path(ETCD, "trusted-ca-file").map(NodeFiles::folder))
         .map(NodeFiles::folder)
@@ -75,6 +78,11 @@ final class NodeFiles {
   /** True for a control plane node without etcd, and for a machine that only has etcd. */
   boolean hasExternalEtcd() {
     return pod(API_SERVER).isPresent() != pod(ETCD).isPresent();
+  }
+
+  /** True for a machine of external etcd. */
+  boolean hasOnlyEtcd() {
+    return pod(API_SERVER).isEmpty() && pod(ETCD).isPresent();
   }
 
   /** The folder with the data of the etcd member. */

@@ -8,7 +8,6 @@ import dev.firedrill.operations.core.OperationContext;
 import dev.firedrill.operations.core.OperationFailed;
 import dev.firedrill.operations.core.WorkingControlPlane;
 import dev.firedrill.ports.NodeShell;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -28,10 +27,8 @@ public record BackUpPki() implements Operation {
     NodeShell shell = context.shell(first);
     BackupWriter taken = new BackupWriter(context, BackupPart.PKI, shell);
     List<String> elsewhere = MachinePki.external(context, first);
-    List<String> files = new ArrayList<>(context.distribution().backup().identity(shell));
-    files.removeAll(elsewhere);
     Signers signers = MachinePki.holders(context, first);
-    for (String path : files) {
+    for (String path : MachinePki.ofCluster(context, first)) {
       byte[] content = signers.with(path).read(path);
       if (content.length == 0) {
         throw new OperationFailed(

@@ -5,7 +5,6 @@ import dev.firedrill.backup.BackupSet;
 import dev.firedrill.backup.BackupUnusable;
 import dev.firedrill.backup.SetEntry;
 import dev.firedrill.backup.SetManifest;
-import dev.firedrill.distribution.Backup;
 import dev.firedrill.model.NodeName;
 import dev.firedrill.model.Sha256;
 import dev.firedrill.operations.core.Checks;
@@ -184,10 +183,7 @@ final class BackupSetChecks {
     RuntimeException last = new IllegalStateException("the topology has no control plane");
     for (NodeName node : context.cluster().topology().controlPlanes()) {
       try {
-        Backup backup = context.distribution().backup();
-        List<String> files = new ArrayList<>(backup.identity(context.shell(node)));
-        files.removeAll(MachinePki.external(context, node));
-        return files;
+        return MachinePki.ofCluster(context, node);
       } catch (NodeUnreachable | CommandTimedOut unreachable) {
         last = unreachable;
       }

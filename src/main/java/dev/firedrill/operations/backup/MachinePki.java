@@ -1,9 +1,13 @@
 package dev.firedrill.operations.backup;
 
+import dev.firedrill.distribution.Backup;
 import dev.firedrill.distribution.Signers;
 import dev.firedrill.model.NodeName;
 import dev.firedrill.model.Topology;
 import dev.firedrill.operations.core.OperationContext;
+import dev.firedrill.ports.CommandTimedOut;
+import dev.firedrill.ports.NodeUnreachable;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -33,9 +37,50 @@ public final class MachinePki {
     return Signers.of(topology, first, context::shell).orAny(topology, context::shell);
   }
 
-  /** The keys of CAs that are missing on that control plane node and on all others. */
+  /**
+   * The paths that a backup needs. The machines of external etcd can keep its CA in another folder
+   * than the control plane nodes.
+   */
+  static List<String> ofCluster(OperationContext context, NodeName node) {
+    List<String> files = new ArrayList<>(of(context, node));
+    files.addAll(ofExternalEtcd(context, node));
+    files.removeAll(external(context, node));
+    return files;
+  }
+
+  private static List<String> ofExternalEtcd(OperationContext context, NodeName node) {
+    List<NodeName> machines = context.cluster().topology().externalEtcd();
+    for (NodeName machine : machines) {
+      try {
+        return of(context, machine);
+      } catch (NodeUnreachable | CommandTimedOut silent) {
+        // The next machine has the same files.
+      }
+    }
+    return machines.isEmpty()
+        ? List.of()
+        : context.distribution().backup().etcdAuthority(context.shell(node));
+  }
+
+  /** The keys of CAs that are missing on that control plane node and on all other machines. */
   static List<String> external(OperationContext context, NodeName node) {
-    return holders(context, node)
-        .missing(context.distribution().backup().keptElsewhere(context.shell(node)));
+    Backup backup = context.distribution().backup();
+    List<String> keys = new ArrayList<>(backup.keptElsewhere(context.shell(node)));
+    keys.addAll(externalToEtcd(context));
+    return holders(context, node).missing(keys);
+  }
+
+  /** A machine that is new, or that does not answer, can be the one with the key. */
+  private static List<String> externalToEtcd(OperationContext context) {
+    try {
+      List<List<String>> keys =
+          context.cluster().topology().externalEtcd().stream()
+              .map(machine -> context.distribution().backup().keptElsewhere(context.shell(machine)))
+              .distinct()
+              .toList();
+      return keys.size() == 1 ? keys.get(0) : List.of();
+    } catch (NodeUnreachable | CommandTimedOut silent) {
+      return List.of();
+    }
   }
 }

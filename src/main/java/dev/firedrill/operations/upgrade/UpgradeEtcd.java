@@ -39,7 +39,7 @@ public record UpgradeEtcd(NodeName name, Version to) implements Operation {
     return List.of(
         "the etcd member on machine %s restarts with the version for %s; its certificates are not renewed"
             .formatted(name, to),
-        "the kubelet on machine " + name + " is replaced by " + to);
+        "machine " + name + " gets the installer, the kubelet and kubectl of " + to);
   }
 
   @Override

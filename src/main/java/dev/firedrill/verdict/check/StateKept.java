@@ -1,11 +1,13 @@
 package dev.firedrill.verdict.check;
 
 import dev.firedrill.history.History;
+import dev.firedrill.history.Observation.StepStarted;
 import dev.firedrill.history.StateSeen;
 import dev.firedrill.model.Expectations;
 import dev.firedrill.verdict.Checker;
 import dev.firedrill.verdict.Finding;
 import dev.firedrill.verdict.FindingBuilder;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -32,9 +34,11 @@ final class StateKept implements Checker {
               first.putIfAbsent(seen.object(), seen);
               last.put(seen.object(), seen);
             });
+    Instant start =
+        history.of(StepStarted.class).map(StepStarted::at).findFirst().orElse(Instant.MIN);
     last.values().stream()
         .filter(seen -> !seen.sound())
-        .forEach(seen -> judge(first.get(seen.object()), seen, assessment));
+        .forEach(seen -> judge(first.get(seen.object()), seen, start, assessment));
     assessment.failedAudits(history);
     return assessment.conclude(
         last.isEmpty()
@@ -42,8 +46,10 @@ final class StateKept implements Checker {
             : "%d certificates, components and clocks are correct".formatted(last.size()));
   }
 
-  private static void judge(StateSeen before, StateSeen after, FindingBuilder assessment) {
-    if (before != after && !before.sound()) {
+  /** An interrupted run has only the observations from before its first step. */
+  private static void judge(
+      StateSeen before, StateSeen after, Instant start, FindingBuilder assessment) {
+    if ((before != after || !before.at().isAfter(start)) && !before.sound()) {
       assessment.note(after.at(), after.object(), "as before the run: " + after.state());
     } else {
       assessment.violation(after.at(), after.object(), after.state());

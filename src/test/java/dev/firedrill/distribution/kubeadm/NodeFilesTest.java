@@ -98,4 +98,23 @@ class NodeFilesTest {
         .isInstanceOf(UnexpectedContent.class)
         .hasMessageContaining("on node cp-1, /etc/kubernetes/manifests/etcd.yaml");
   }
+
+  @Test
+  void a_bundle_of_client_cas_is_not_in_the_certificate_folder() {
+    file(
+        MANIFESTS + "kube-apiserver.yaml",
+        API_SERVER.replace(
+            "/srv/pki/ca.crt",
+            "/etc/own/ca.crt, --kubelet-client-certificate=/srv/pki/apiserver-kubelet-client.crt"));
+    assertThat(NodeFiles.on(node).pki()).isEqualTo("/srv/pki");
+  }
+
+  @Test
+  void etcd_with_certificates_of_another_tool_is_refused() {
+    file(MANIFESTS + "etcd.yaml", ETCD);
+    new KubeadmDistribution().requireSupported(node);
+    file(MANIFESTS + "etcd.yaml", ETCD.replace("ca.crt", "ca.pem"));
+    assertThatThrownBy(() -> new KubeadmDistribution().requireSupported(node))
+        .hasMessageContaining("ca.pem, so kubeadm does not manage them");
+  }
 }

@@ -185,4 +185,34 @@ class ExternalEtcdTest {
     run(new BackUpEtcd());
     assertThat(run(new BackUpPki())).contains("8 files").doesNotContain("external");
   }
+
+  @Test
+  void the_backup_finds_the_ca_of_etcd_if_the_api_server_has_it_elsewhere() {
+    run(new InitialiseEtcd());
+    run(new InitialiseControlPlane(FIRST, VERSION));
+    String usual = "/etc/kubernetes/pki/etcd/ca.crt";
+    String manifest = "/etc/kubernetes/manifests/kube-apiserver.yaml";
+    NodeShell first = cluster.shell(FIRST);
+    first.write("/etc/ssl/etcd/ca.pem", first.read(usual), "0644");
+    first.write(
+        manifest,
+        text(FIRST, manifest)
+            .replace(usual, "/etc/ssl/etcd/ca.pem")
+            .getBytes(StandardCharsets.UTF_8),
+        "0600");
+    cluster.time().sleep(Duration.ofMinutes(1));
+    run(new BackUpEtcd());
+    assertThat(run(new BackUpPki())).contains("8 files").doesNotContain("external");
+    run(new VerifyBackup(Duration.ofHours(1), false, false));
+  }
+
+  @Test
+  void the_backup_names_a_key_of_etcd_that_no_machine_has() {
+    run(new InitialiseEtcd());
+    run(new InitialiseControlPlane(FIRST, VERSION));
+    topology.externalEtcd().forEach(n -> cluster.shell(n).run(Command.of("rm", "-f", KEY)));
+    run(new BackUpEtcd());
+    assertThat(run(new BackUpPki())).contains("7 files", "the CA is external", KEY);
+    run(new VerifyBackup(Duration.ofHours(1), false, false));
+  }
 }
