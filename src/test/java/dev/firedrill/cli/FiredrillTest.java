@@ -134,7 +134,7 @@ class FiredrillTest {
     assertThat(out.toString())
         .containsPattern(NewestPair.TO + " +[0-9.]+ to [0-9.]+ +all 5 nodes +not run yet")
         .contains("create-01-initialise-control-plane-cp-1", "change-02-upgrade-first")
-        .contains("    the kubelet and kubectl on node worker-2 are replaced by " + NewestPair.TO);
+        .contains("    node worker-2 gets the kubelet and kubectl of " + NewestPair.TO);
     assertThat(backend.asked).isEmpty();
     assertThat(folder).isEmptyDirectory();
   }

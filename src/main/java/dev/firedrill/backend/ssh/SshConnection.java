@@ -211,10 +211,8 @@ final class SshConnection implements AutoCloseable {
   }
 
   private String line(List<String> argv) {
-    return PosixLine.of(
-        access.sudo()
-            ? Stream.concat(Stream.of("sudo", "-n", "--"), argv.stream()).toList()
-            : argv);
+    Stream<String> user = access.sudo() ? Stream.of("sudo", "-n", "--") : Stream.empty();
+    return PosixLine.of(Stream.concat(user, ProxyVariables.removedFor(argv)).toList());
   }
 
   private SshClient client() {

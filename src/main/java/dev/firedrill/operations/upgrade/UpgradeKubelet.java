@@ -29,7 +29,7 @@ public record UpgradeKubelet(NodeName name, Version to) implements Operation {
 
   @Override
   public List<String> changes() {
-    return List.of("the kubelet and kubectl on node " + name + " are replaced by " + to);
+    return List.of("node " + name + " gets the kubelet and kubectl of " + to);
   }
 
   @Override

@@ -54,6 +54,7 @@ final class ServedProcess implements Command {
   public void start(ChannelSession channel, Environment environment) throws IOException {
     ProcessBuilder builder = new ProcessBuilder("sh", "-c", line);
     builder.environment().merge("PATH", programs.toString(), (path, own) -> own + ":" + path);
+    builder.environment().put("https_proxy", "http://proxy.example.org");
     Process started = builder.start();
     process = started;
     background(() -> copy(in, started.getOutputStream()));

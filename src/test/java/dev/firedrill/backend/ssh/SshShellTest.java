@@ -89,6 +89,14 @@ class SshShellTest {
   }
 
   @Test
+  void only_package_managers_get_the_proxy_of_the_login() throws IOException {
+    server.program("kubeadm", "printf %s \"$https_proxy\"");
+    server.program("apt-get", "printf %s \"$https_proxy\"");
+    assertThat(run("kubeadm").stdout()).isEmpty();
+    assertThat(run("env", "DEBIAN_FRONTEND=noninteractive", "apt-get").stdout()).contains("proxy");
+  }
+
+  @Test
   void a_missing_program_ends_with_127() {
     assertThat(run("no-such-program").exitCode()).isEqualTo(127);
   }
