@@ -33,6 +33,9 @@ class K3sBackup implements Backup {
   private static final String REFUSED = "Internal error occurred: etcd-snapshot error";
   private static final String SERVICE_KEY = "/service.key";
 
+  /** Ends a loop of links. */
+  private static final int DEPTH = 8;
+
   private final Flavor flavor;
 
   K3sBackup(Flavor flavor) {
@@ -117,10 +120,20 @@ class K3sBackup implements Backup {
     Function<String, Optional<byte[]>> read = ReferencedFiles.on(controlPlane);
     SortedMap<String, byte[]> found = new TreeMap<>(ReferencedFiles.read(paths.stream(), read));
     Stream.concat(
-            K3sFiles.in(controlPlane, files.server() + "/manifests", ".*"),
+            below(controlPlane, files.server() + "/manifests", DEPTH),
             K3sFiles.in(controlPlane, files.agent() + "/etc/containerd", ".*\\.tmpl"))
         .forEach(path -> read.apply(path).ifPresent(content -> found.put(path, content)));
     return found;
+  }
+
+  /** k3s also applies the manifests in subfolders, and follows links. */
+  private static Stream<String> below(NodeShell node, String folder, int depth) {
+    return K3sFiles.in(node, folder, "[^/]+")
+        .flatMap(
+            path ->
+                depth == 0 || RequiredCommand.isFile(node, path)
+                    ? Stream.of(path)
+                    : below(node, path, depth - 1));
   }
 
   @Override

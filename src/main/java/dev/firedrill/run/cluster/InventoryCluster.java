@@ -90,7 +90,8 @@ public record InventoryCluster(SshCluster cluster, Distribution distribution)
   }
 
   private static InventoryCluster open(ClusterInventory inventory) {
-    Distribution distribution = KnownDistributions.named(inventory.distribution());
+    Distribution distribution =
+        KnownDistributions.named(inventory.distribution()).with(inventory.topology().datastore());
     if (inventory.packaged()
         && !distribution.installation().programs().contains(Component.KUBEADM)) {
       throw new CommandRefused(
@@ -119,7 +120,7 @@ public record InventoryCluster(SshCluster cluster, Distribution distribution)
       requireSupported(cluster, distribution);
       Datastore found = datastore(cluster, distribution, cluster.topology().controlPlanes());
       if (found == cluster.topology().datastore()) {
-        return new InventoryCluster(cluster, distribution.with(found));
+        return new InventoryCluster(cluster, distribution);
       }
       cluster.close();
       return open(inventory.storedIn(found));

@@ -74,6 +74,11 @@ class InstalledK3sRealClusterTest {
           "k3s",
           "server --secrets-encryption --disable traefik,servicelb,metrics-server,local-storage "
               + datastore);
+      for (String unused :
+          datastore.isEmpty() ? List.of("etcdctl", "etcdutl") : List.of("sqlite3")) {
+        NodeShell server = cluster.machine(SERVER.name());
+        RequiredCommand.run(server, RequiredCommand.remove(server.find(unused).orElseThrow()));
+      }
       if (machines.contains(AGENT)) {
         install(
             cluster.machine(AGENT.name()),

@@ -168,4 +168,14 @@ class K3sOptionsTest {
     assertThatThrownBy(() -> new K3sCertificates(Flavor.K3S).inUse(shell, NodeRole.CONTROL_PLANE))
         .hasMessageContaining("/srv/oidc.crt");
   }
+
+  @Test
+  void the_backup_has_the_manifests_in_subfolders() {
+    String manifests = "/data/k3s/server/manifests";
+    file(manifests + "/team/team", "{}");
+    // Each folder lists this one name.
+    shell.answering("ls " + manifests, "team\n");
+    assertThat(new K3sBackup(Flavor.K3S).configuration(shell, NodeRole.CONTROL_PLANE))
+        .containsKey(manifests + "/team/team");
+  }
 }
