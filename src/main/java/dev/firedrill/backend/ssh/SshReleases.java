@@ -187,13 +187,15 @@ final class SshReleases implements ReleaseSource {
       if (!there.stdout().lines().collect(Collectors.toSet()).containsAll(names(archive))) {
         load(shell, archive);
       }
+      installation
+          .imageFolder(shell)
+          .map(kept -> "%s/firedrill-%s-%s".formatted(kept, version, archive.getFileName()))
+          .filter(copy -> !shell.run(Command.of("test", "-f", copy)).succeeded())
+          .ifPresent(copy -> shell.upload(archive, copy, "0644"));
     }
   }
 
-  /**
-   * Streams the archive into containerd, so that the node needs no disk space for the archive
-   * itself.
-   */
+  /** Streams the archive into containerd. */
   private void load(SshShell shell, Path archive) {
     Command load = images(shell, "import", "-").within(IMPORT_LIMIT);
     try (InputStream content = Files.newInputStream(archive)) {

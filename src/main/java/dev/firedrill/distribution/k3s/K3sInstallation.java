@@ -4,6 +4,7 @@ import dev.firedrill.model.Component;
 import dev.firedrill.ports.Installation;
 import dev.firedrill.ports.NodeShell;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * k3s is one program, which also contains containerd and the control plane. RKE2 needs images for
@@ -28,6 +29,12 @@ record K3sInstallation(Flavor flavor, List<String> tools) implements Installatio
         ? List.of(paths.data() + "/bin/ctr", "--address", "/run/k3s/containerd/containerd.sock")
         // As through the link that the installer creates, which can be missing.
         : List.of("bash", "-c", "exec -a ctr \"$0\" \"$@\"", paths.program());
+  }
+
+  /** As in "Air-Gap Install" of the k3s documentation. */
+  @Override
+  public Optional<String> imageFolder(NodeShell node) {
+    return Optional.of(flavor.files(node).agent() + "/images");
   }
 
   @Override

@@ -244,4 +244,16 @@ class SshReleasesTest {
     SshReleases k3s = releases(new K3sDistribution().installation());
     assertThat(k3s.missing(TO)).containsExactly("no program " + release.resolve("k3s"));
   }
+
+  @Test
+  void k3s_keeps_the_archive_so_that_it_pins_the_images() throws IOException {
+    server.program("bash", "cat >/dev/null");
+    Files.writeString(
+        folder.resolve("unit"), "ExecStart=/opt/k3s agent --data-dir " + folder.resolve("data"));
+    Files.writeString(release.resolve("k3s"), "v1.30.4");
+    Path archive = archive("all.tar", "rancher/mirrored-pause:3.6");
+    releases(new K3sDistribution().installation()).loadImages(TestSshServer.NODE, TO);
+    assertThat(folder.resolve("data/agent/images/firedrill-v1.30.4-all.tar"))
+        .hasSameBinaryContentAs(archive);
+  }
 }
