@@ -2,6 +2,7 @@ package dev.firedrill.distribution.k3s;
 
 import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.commandline.UnexpectedContent;
+import dev.firedrill.distribution.ConfigurationFile;
 import dev.firedrill.distribution.Upgrade;
 import dev.firedrill.model.Component;
 import dev.firedrill.model.NodeRole;
@@ -9,8 +10,10 @@ import dev.firedrill.model.Version;
 import dev.firedrill.ports.NodeShell;
 import dev.firedrill.release.ComponentSettings;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Upgrades as in "Manual Upgrades" of the k3s documentation: replace the program and restart its
@@ -36,7 +39,27 @@ record K3sUpgrade(Flavor flavor) implements Upgrade {
 
   @Override
   public List<ComponentSettings> settings(NodeShell node, NodeRole role) {
-    return flavor.options(node).settings();
+    return flavor.options(node).settings().stream()
+        .flatMap(flags -> Stream.concat(Stream.of(flags), files(node, flags)))
+        .toList();
+  }
+
+  /** The configuration files that the flags of the kubelet or of kube-proxy name. */
+  private static Stream<ComponentSettings> files(NodeShell node, ComponentSettings flags) {
+    if (!flags.program().matches("kubelet|kube-proxy")) {
+      return Stream.empty();
+    }
+    return Stream.concat(
+            Stream.ofNullable(flags.values().get("config")),
+            Stream.ofNullable(flags.values().get("config-dir"))
+                .flatMap(folder -> K3sFiles.in(node, folder, ".*\\.conf")))
+        .filter(file -> RequiredCommand.isFile(node, file))
+        .map(
+            file ->
+                ConfigurationFile.settings(
+                    flags.program(),
+                    file + " on node " + node.node(),
+                    new String(node.read(file), StandardCharsets.UTF_8)));
   }
 
   @Override

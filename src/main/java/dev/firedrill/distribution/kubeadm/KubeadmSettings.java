@@ -1,11 +1,9 @@
 package dev.firedrill.distribution.kubeadm;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.commandline.SystemdUnit;
-import dev.firedrill.commandline.UnexpectedContent;
+import dev.firedrill.distribution.ConfigurationFile;
 import dev.firedrill.model.NodeRole;
 import dev.firedrill.ports.Command;
 import dev.firedrill.ports.NodeShell;
@@ -25,13 +23,11 @@ import java.util.stream.Stream;
 /** Reads what the components of a cluster were configured with. */
 final class KubeadmSettings {
 
-  private static final YAMLMapper YAML = new YAMLMapper();
   private static final List<String> STATIC_PODS =
       List.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler");
   private static final List<String> KUBELET_FLAGS =
       List.of(KubeadmFiles.KUBELET_FLAGS, "/etc/default/kubelet");
   private static final Pattern FLAG = Pattern.compile("--([a-z0-9_-]+)(?:[= ](?!--)([^\\s\"]*))?");
-  private static final String GATES = "featureGates";
 
   /** Flags that kubeadm writes itself. An upgrade replaces them by those of the new version. */
   private static final List<String> OWN =
@@ -84,7 +80,8 @@ final class KubeadmSettings {
     }
     for (String file : files) {
       text(node, file)
-          .ifPresent(text -> found.add(configuration("kubelet", place(node, file), text)));
+          .ifPresent(
+              text -> found.add(ConfigurationFile.settings("kubelet", place(node, file), text)));
     }
     return found;
   }
@@ -104,12 +101,14 @@ final class KubeadmSettings {
   /** The file of this kubelet that kubeadm writes. */
   static Optional<JsonNode> kubeletFile(NodeShell node) {
     String file = KubeadmFiles.KUBELET_CONFIGURATION;
-    return text(node, file).map(yaml -> parse("kubelet", place(node, file), yaml));
+    return text(node, file)
+        .map(yaml -> ConfigurationFile.parse("kubelet", place(node, file), yaml));
   }
 
   /** The configuration that all kubelets share. */
   static Optional<JsonNode> sharedKubelet(KubernetesClient client) {
-    return data(client, "kubelet-config", "kubelet").map(yaml -> parse("kubelet", SHARED, yaml));
+    return data(client, "kubelet-config", "kubelet")
+        .map(yaml -> ConfigurationFile.parse("kubelet", SHARED, yaml));
   }
 
   /** All flags with which the kubelet of that node starts. */
@@ -127,10 +126,12 @@ final class KubeadmSettings {
     List<ComponentSettings> found = new ArrayList<>();
     configuration(client).ifPresent(stored -> found.addAll(stored.settings()));
     data(client, "kubelet-config", "kubelet")
-        .ifPresent(yaml -> found.add(configuration("kubelet", SHARED, yaml)));
+        .ifPresent(yaml -> found.add(ConfigurationFile.settings("kubelet", SHARED, yaml)));
     data(client, "kube-proxy", "config.conf")
         .ifPresent(
-            yaml -> found.add(configuration("kube-proxy", "the ConfigMap kube-proxy", yaml)));
+            yaml ->
+                found.add(
+                    ConfigurationFile.settings("kube-proxy", "the ConfigMap kube-proxy", yaml)));
     return found;
   }
 
@@ -142,26 +143,6 @@ final class KubeadmSettings {
   private static Optional<String> data(KubernetesClient client, String name, String key) {
     ConfigMap map = client.configMaps().inNamespace("kube-system").withName(name).get();
     return Optional.ofNullable(map).map(found -> found.getData().get(key));
-  }
-
-  private static ComponentSettings configuration(String program, String place, String yaml) {
-    Map<String, String> values = new HashMap<>();
-    Map<String, String> gates = new HashMap<>();
-    JsonNode document = parse(program, place, yaml);
-    document.properties().stream()
-        .filter(entry -> !entry.getValue().isObject())
-        .forEach(entry -> values.put(entry.getKey(), entry.getValue().asText()));
-    document.path(GATES).properties().forEach(e -> gates.put(e.getKey(), e.getValue().asText()));
-    return new ComponentSettings(program, place, values, gates);
-  }
-
-  private static JsonNode parse(String program, String place, String yaml) {
-    try {
-      return YAML.readTree(yaml);
-    } catch (JsonProcessingException e) {
-      throw new UnexpectedContent(
-          place, "YAML", "another content", "repair it: " + program + " cannot start with it");
-    }
   }
 
   private static Map<String, String> flags(String text) {

@@ -56,6 +56,16 @@ public record VerifyCluster(Version to, Version kubelets, Version workers) imple
     joiningNodes(context, checks, client);
     dns(context, checks, client);
     etcd(context, checks);
+    if (!context.cluster().isRehearsal()) {
+      List<String> unready = FailingPods.added(context);
+      checks.advise(
+          "ready pods",
+          "the pods " + unready,
+          unready.isEmpty(),
+          "ready",
+          "not ready after the upgrade",
+          "check them with kubectl describe pod; they can still be starting");
+    }
     return checks.conclude(
         "verifying the cluster", "repair these problems and verify again before any other change");
   }

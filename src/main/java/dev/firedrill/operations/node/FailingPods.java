@@ -58,6 +58,24 @@ public final class FailingPods {
     }
   }
 
+  /** The names of the pods that are not ready now, except finished and recorded ones. */
+  public static List<String> added(OperationContext context) {
+    return context
+        .cluster()
+        .kubernetes()
+        .client()
+        .pods()
+        .inAnyNamespace()
+        .list()
+        .getItems()
+        .stream()
+        .filter(pod -> !PodRemoval.isFinished(pod) && !Readiness.isPodReady(pod))
+        .filter(recorded(context).negate())
+        .map(PodRemoval::name)
+        .sorted()
+        .toList();
+  }
+
   private static List<String> names(Pod pod) {
     String own = "Pod " + PodRemoval.name(pod);
     return DrainOptions.controller(pod)

@@ -178,4 +178,12 @@ class K3sOptionsTest {
     assertThat(new K3sBackup(Flavor.K3S).configuration(shell, NodeRole.CONTROL_PLANE))
         .containsKey(manifests + "/team/team");
   }
+
+  @Test
+  void the_configuration_file_of_the_kubelet_is_read() {
+    file(UNIT, "ExecStart=/bin/k3s server --kubelet-arg=config=/etc/kubelet.yaml");
+    file("/etc/kubelet.yaml", "featureGates: {KubeletPodResources: true}");
+    assertThat(new K3sUpgrade(Flavor.K3S).settings(shell, NodeRole.CONTROL_PLANE))
+        .anyMatch(each -> each.featureGates().containsKey("KubeletPodResources"));
+  }
 }
