@@ -4,6 +4,7 @@ import dev.firedrill.backend.remote.RunClaims;
 import dev.firedrill.cli.options.InventoryOption;
 import dev.firedrill.cli.options.OptionValue;
 import dev.firedrill.cli.options.Output;
+import dev.firedrill.distribution.Upgrade;
 import dev.firedrill.model.NodeName;
 import dev.firedrill.model.Seed;
 import dev.firedrill.model.Version;
@@ -166,6 +167,12 @@ final class UpgradeCommand implements Callable<Integer> {
         return carryOut(runs(backend).fresh(scenario, Optional.empty(), below()));
       }
       new DryRun(RunFactory.plan(scenario, backend, new Seed(0)), below(), output).print();
+      Upgrade upgrade = operated.distribution().upgrade();
+      if (upgrade.nodePrograms().contains(upgrade.installer())) {
+        output.progress(
+            "the program %s is the installer, the control plane, the kubelet and kubectl; each restart is a restart of its service"
+                .formatted(upgrade.installer().value()));
+      }
       if (!workersOnly && scenario.topology().controlPlanes().size() < 3) {
         output.progress(
             "warning: with fewer than three control plane nodes, the API can be unavailable for minutes; pods keep running");

@@ -6,6 +6,7 @@ import dev.firedrill.ports.NodeShell;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Runs commands that must succeed. */
 public final class RequiredCommand {
@@ -105,5 +106,15 @@ public final class RequiredCommand {
   /** True if the path is a regular file, or a link to one. */
   public static boolean isFile(NodeShell node, String path) {
     return node.run(Command.of("test", "-f", path)).succeeded();
+  }
+
+  /** The paths in a folder whose names match the pattern, sorted; none if the folder is missing. */
+  public static Stream<String> list(NodeShell node, String folder, String names) {
+    return node.run(Command.of("ls", folder))
+        .stdout()
+        .lines()
+        .filter(name -> name.matches(names))
+        .sorted()
+        .map(name -> folder + "/" + name);
   }
 }

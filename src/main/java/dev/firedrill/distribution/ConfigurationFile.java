@@ -3,10 +3,14 @@ package dev.firedrill.distribution;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.commandline.UnexpectedContent;
+import dev.firedrill.ports.NodeShell;
 import dev.firedrill.release.ComponentSettings;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The configuration file of a component, for example a KubeletConfiguration. */
 public final class ConfigurationFile {
@@ -40,5 +44,22 @@ public final class ConfigurationFile {
       throw new UnexpectedContent(
           place, "YAML", "another content", "repair it: " + program + " cannot start with it");
     }
+  }
+
+  /** The settings in the files that the flags {@code config} and {@code config-dir} name. */
+  public static Stream<ComponentSettings> namedBy(
+      String program, Map<String, String> flags, NodeShell node) {
+    return Stream.concat(
+            Stream.ofNullable(flags.get("config")),
+            Stream.ofNullable(flags.get("config-dir"))
+                .filter(folder -> !folder.isEmpty())
+                .flatMap(folder -> RequiredCommand.list(node, folder, ".*\\.conf")))
+        .filter(file -> RequiredCommand.isFile(node, file))
+        .map(
+            file ->
+                settings(
+                    program,
+                    file + " on node " + node.node(),
+                    new String(node.read(file), StandardCharsets.UTF_8)));
   }
 }

@@ -41,6 +41,7 @@ final class SshReleases implements ReleaseSource {
 
   private static final Duration IMPORT_LIMIT = Duration.ofMinutes(15);
 
+  private static final String IMAGES = "images";
   private static final String NOT_HELD = "install ";
 
   private final @Nullable Path folder;
@@ -159,10 +160,15 @@ final class SshReleases implements ReleaseSource {
                                 program, built, wanted.get(), folder(version, Optional.empty()))));
       }
     }
-    if (installation.needsImages() && archives(release).isEmpty()) {
-      missing.add("no archive of container images " + release.resolve("images") + "/*.tar");
+    List<Path> archives = ImageArchive.in(release.resolve(IMAGES));
+    if (installation.needsImages() && archives.isEmpty()) {
+      missing.add("no archive of container images " + release.resolve(IMAGES) + "/*.tar");
     }
-    archives(release).forEach(archive -> problem(archive).ifPresent(missing::add));
+    if (archives.isEmpty()) {
+      ImageArchive.in(release)
+          .forEach(each -> missing.add("move %s into %s".formatted(each, release.resolve(IMAGES))));
+    }
+    archives.forEach(archive -> problem(archive).ifPresent(missing::add));
     return missing;
   }
 
@@ -181,15 +187,14 @@ final class SshReleases implements ReleaseSource {
   @Override
   public void loadImages(NodeName node, Version version) {
     SshShell shell = shells.apply(node);
-    for (Path archive : archives(release(shell, version))) {
+    Optional<String> kept = installation.imageFolder(shell);
+    for (Path archive : ImageArchive.in(release(shell, version).resolve(IMAGES))) {
       // If this command fails, its output has no images, and the import below reports the cause.
       CommandResult there = shell.run(images(shell, "list", "-q"));
       if (!there.stdout().lines().collect(Collectors.toSet()).containsAll(names(archive))) {
         load(shell, archive);
       }
-      installation
-          .imageFolder(shell)
-          .map(kept -> "%s/firedrill-%s-%s".formatted(kept, version, archive.getFileName()))
+      kept.map(place -> "%s/firedrill-%s-%s".formatted(place, version, archive.getFileName()))
           .filter(copy -> !shell.run(Command.of("test", "-f", copy)).succeeded())
           .ifPresent(copy -> shell.upload(archive, copy, "0644"));
     }
@@ -246,21 +251,6 @@ final class SshReleases implements ReleaseSource {
           "release %s is not available: %s".formatted(version, String.join("; ", missing)));
     }
     return folder(version, architecture);
-  }
-
-  private static List<Path> archives(Path release) {
-    Path images = release.resolve("images");
-    if (!Files.isDirectory(images)) {
-      return List.of();
-    }
-    try (Stream<Path> found = Files.list(images)) {
-      return found
-          .filter(file -> file.toString().matches(".*\\.(tar(\\.(gz|zst|xz))?|tgz)"))
-          .sorted()
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot list " + images, e);
-    }
   }
 
   private Set<String> names(Path archive) {

@@ -117,23 +117,29 @@ class K3sBackup implements Backup {
     paths.add(files.encryption());
     paths.add(flavor.etc() + "/registries.yaml");
     options.named().forEach(paths::add);
-    Function<String, Optional<byte[]>> read = ReferencedFiles.on(controlPlane);
-    SortedMap<String, byte[]> found = new TreeMap<>(ReferencedFiles.read(paths.stream(), read));
-    Stream.concat(
+    SortedMap<String, byte[]> found =
+        new TreeMap<>(ReferencedFiles.read(paths.stream(), ReferencedFiles.on(controlPlane)));
+    Stream.of(
             below(controlPlane, files.server() + "/manifests", DEPTH),
-            K3sFiles.in(controlPlane, files.agent() + "/etc/containerd", ".*\\.tmpl"))
-        .forEach(path -> read.apply(path).ifPresent(content -> found.put(path, content)));
+            below(controlPlane, files.server() + "/static", DEPTH),
+            below(controlPlane, files.agent() + "/pod-manifests", DEPTH),
+            RequiredCommand.list(controlPlane, files.agent() + "/etc/containerd", ".*\\.tmpl")
+                .filter(path -> RequiredCommand.isFile(controlPlane, path)))
+        .flatMap(Function.identity())
+        .forEach(path -> found.put(path, controlPlane.read(path)));
     return found;
   }
 
-  /** k3s also applies the manifests in subfolders, and follows links. */
+  /** The files in a folder. k3s also applies the manifests in subfolders, and follows links. */
   private static Stream<String> below(NodeShell node, String folder, int depth) {
-    return K3sFiles.in(node, folder, "[^/]+")
-        .flatMap(
-            path ->
-                depth == 0 || RequiredCommand.isFile(node, path)
-                    ? Stream.of(path)
-                    : below(node, path, depth - 1));
+    return depth == 0
+        ? Stream.empty()
+        : RequiredCommand.list(node, folder, "[^/]+")
+            .flatMap(
+                path ->
+                    RequiredCommand.isFile(node, path)
+                        ? Stream.of(path)
+                        : below(node, path, depth - 1));
   }
 
   @Override

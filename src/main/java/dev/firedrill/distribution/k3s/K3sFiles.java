@@ -2,10 +2,8 @@ package dev.firedrill.distribution.k3s;
 
 import dev.firedrill.commandline.Etcd;
 import dev.firedrill.ports.Command;
-import dev.firedrill.ports.NodeShell;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The paths of k3s on a machine.
@@ -79,15 +77,5 @@ record K3sFiles(Flavor flavor, String program, String data) {
   Etcd.Credentials etcdCredentials() {
     return new Etcd.Credentials(
         tls() + "/etcd/server-ca.crt", tls() + "/etcd/client.crt", tls() + "/etcd/client.key");
-  }
-
-  /** The paths in a folder whose names match the pattern, sorted; none if the folder is missing. */
-  static Stream<String> in(NodeShell node, String folder, String names) {
-    return node.run(Command.of("ls", folder))
-        .stdout()
-        .lines()
-        .filter(name -> name.matches(names))
-        .sorted()
-        .map(name -> folder + "/" + name);
   }
 }

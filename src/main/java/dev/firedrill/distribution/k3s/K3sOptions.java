@@ -79,7 +79,7 @@ final class K3sOptions {
     options.putAll(arguments);
     String config = value(CONFIG).orElse(flavor.config());
     read(config);
-    K3sFiles.in(node, config + ".d", ".*\\.ya?ml").forEach(this::read);
+    RequiredCommand.list(node, config + ".d", ".*\\.ya?ml").forEach(this::read);
     options.putAll(arguments);
   }
 
@@ -160,8 +160,7 @@ final class K3sOptions {
             each ->
                 !each.getKey()
                     .matches("(.*-)?log(-path|-file)?|write-kubeconfig|cluster-reset-restore-path"))
-        .flatMap(each -> Stream.of(each.getValue().split("[,:]")))
-        .filter(path -> path.matches("/[^/].*"));
+        .flatMap(each -> paths(each.getValue()));
   }
 
   /** The files without which k3s does not start. An agent ignores the options of servers. */
@@ -177,11 +176,12 @@ final class K3sOptions {
             .filter(each -> server || each.program().matches("kubelet|kube-proxy"))
             .flatMap(each -> each.values().entrySet().stream())
             .filter(flag -> ReferencedFiles.isInput(flag.getKey()))
-            .flatMap(flag -> Stream.of(flag.getValue().split("[,:]")));
-    return Stream.concat(own, ofComponents)
-        .filter(path -> path.matches("/[^/].*"))
-        .distinct()
-        .sorted();
+            .map(Map.Entry::getValue);
+    return Stream.concat(own, ofComponents).flatMap(K3sOptions::paths).distinct().sorted();
+  }
+
+  private static Stream<String> paths(String value) {
+    return Stream.of(value.split("[,:]")).filter(path -> path.matches("/[^/].*"));
   }
 
   /** The paths that follow from the options. */

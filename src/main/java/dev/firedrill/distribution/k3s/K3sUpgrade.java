@@ -10,7 +10,6 @@ import dev.firedrill.model.Version;
 import dev.firedrill.ports.NodeShell;
 import dev.firedrill.release.ComponentSettings;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -46,20 +45,9 @@ record K3sUpgrade(Flavor flavor) implements Upgrade {
 
   /** The configuration files that the flags of the kubelet or of kube-proxy name. */
   private static Stream<ComponentSettings> files(NodeShell node, ComponentSettings flags) {
-    if (!flags.program().matches("kubelet|kube-proxy")) {
-      return Stream.empty();
-    }
-    return Stream.concat(
-            Stream.ofNullable(flags.values().get("config")),
-            Stream.ofNullable(flags.values().get("config-dir"))
-                .flatMap(folder -> K3sFiles.in(node, folder, ".*\\.conf")))
-        .filter(file -> RequiredCommand.isFile(node, file))
-        .map(
-            file ->
-                ConfigurationFile.settings(
-                    flags.program(),
-                    file + " on node " + node.node(),
-                    new String(node.read(file), StandardCharsets.UTF_8)));
+    return flags.program().matches("kubelet|kube-proxy")
+        ? ConfigurationFile.namedBy(flags.program(), flags.values(), node)
+        : Stream.empty();
   }
 
   @Override

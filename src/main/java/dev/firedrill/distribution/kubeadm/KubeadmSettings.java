@@ -5,7 +5,6 @@ import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.commandline.SystemdUnit;
 import dev.firedrill.distribution.ConfigurationFile;
 import dev.firedrill.model.NodeRole;
-import dev.firedrill.ports.Command;
 import dev.firedrill.ports.NodeShell;
 import dev.firedrill.release.ComponentSettings;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -68,21 +67,8 @@ final class KubeadmSettings {
     if (!service.isEmpty()) {
       found.add(new ComponentSettings("kubelet", place(node, "the service kubelet"), own(service)));
     }
-    List<String> files =
-        new ArrayList<>(List.of(all.getOrDefault("config", KubeadmFiles.KUBELET_CONFIGURATION)));
-    String folder = all.getOrDefault("config-dir", "");
-    if (!folder.isEmpty()) {
-      node.run(Command.of("ls", folder))
-          .stdout()
-          .lines()
-          .filter(name -> name.endsWith(".conf"))
-          .forEach(name -> files.add(folder + "/" + name));
-    }
-    for (String file : files) {
-      text(node, file)
-          .ifPresent(
-              text -> found.add(ConfigurationFile.settings("kubelet", place(node, file), text)));
-    }
+    all.putIfAbsent("config", KubeadmFiles.KUBELET_CONFIGURATION);
+    ConfigurationFile.namedBy("kubelet", all, node).forEach(found::add);
     return found;
   }
 

@@ -3,7 +3,6 @@ package dev.firedrill.distribution.kubeadm;
 import dev.firedrill.commandline.Etcd;
 import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.commandline.UnexpectedContent;
-import dev.firedrill.ports.Command;
 import dev.firedrill.ports.NodeShell;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -205,10 +204,7 @@ record StaticPod(String file, Pod pod) {
    * file whose name does not start with a dot.
    */
   static List<String> othersOn(NodeShell node) {
-    return node.run(Command.of("ls", KubeadmFiles.MANIFESTS))
-        .stdout()
-        .lines()
-        .map(name -> KubeadmFiles.MANIFESTS + "/" + name)
+    return RequiredCommand.list(node, KubeadmFiles.MANIFESTS, ".+")
         .filter(file -> isOther(file) && RequiredCommand.isFile(node, file))
         .toList();
   }

@@ -28,7 +28,7 @@ public record BackUpPki() implements Operation {
     BackupWriter taken = new BackupWriter(context, BackupPart.PKI, shell);
     List<String> elsewhere = MachinePki.external(context, first);
     Signers signers = MachinePki.holders(context, first);
-    for (String path : MachinePki.ofCluster(context, first)) {
+    for (String path : MachinePki.ofCluster(context, first, elsewhere)) {
       byte[] content = signers.with(path).read(path);
       if (content.length == 0) {
         throw new OperationFailed(

@@ -42,9 +42,14 @@ public final class MachinePki {
    * than the control plane nodes.
    */
   static List<String> ofCluster(OperationContext context, NodeName node) {
+    return ofCluster(context, node, external(context, node));
+  }
+
+  /** The same, if the {@link #external} keys are known. */
+  static List<String> ofCluster(OperationContext context, NodeName node, List<String> external) {
     List<String> files = new ArrayList<>(of(context, node));
     files.addAll(ofExternalEtcd(context, node));
-    files.removeAll(external(context, node));
+    files.removeAll(external);
     return files;
   }
 

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +31,9 @@ public final class NodeDns {
   private static final String CHECK = "DNS from the nodes";
   private static final String OBJECT = "the cluster";
   private static final Duration LIMIT = Duration.ofMinutes(1);
+
+  /** One lost UDP packet is no refusal. */
+  private static final int ATTEMPTS = 2;
 
   private final OperationContext context;
   private final Checks checks;
@@ -53,7 +57,9 @@ public final class NodeDns {
       List<Server> servers = servers(dns);
       Optional<NodeName> node =
           nodes()
-              .filter(each -> !reaches(each, dns, servers) && !reaches(each, dns, servers))
+              .filter(
+                  each ->
+                      IntStream.range(0, ATTEMPTS).noneMatch(any -> reaches(each, dns, servers)))
               .findFirst();
       if (node.isPresent()) {
         Files.createDirectories(context.runFolder());

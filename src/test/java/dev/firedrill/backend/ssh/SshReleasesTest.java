@@ -209,6 +209,14 @@ class SshReleasesTest {
   }
 
   @Test
+  void an_archive_beside_the_programs_is_not_ignored() throws IOException {
+    Files.createDirectories(release);
+    Path archive = Files.writeString(release.resolve("airgap.tar"), "");
+    assertThat(releases.missing(TO))
+        .contains("move %s into %s".formatted(archive, release.resolve("images")));
+  }
+
+  @Test
   void a_machine_gets_only_programs_of_its_architecture() throws IOException {
     server.program("uname", "echo aarch64");
     complete();

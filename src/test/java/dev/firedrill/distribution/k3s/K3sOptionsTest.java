@@ -123,11 +123,14 @@ class K3sOptionsTest {
             "/srv/audit.yaml",
             "/srv/audit.log",
             "/srv/ca.pem",
-            "/data/k3s/server/manifests/own.yaml")
+            "/data/k3s/server/manifests/own.yaml",
+            "/data/k3s/agent/pod-manifests/kube-vip.yaml")
         .forEach(path -> file(path, "{}"));
     shell.answering("ls /data/k3s/server/manifests", "own.yaml\n");
+    shell.answering("ls /data/k3s/agent/pod-manifests", "kube-vip.yaml\n");
     assertThat(new K3sBackup(Flavor.K3S).configuration(shell, NodeRole.CONTROL_PLANE))
         .containsKeys(UNIT, "/srv/audit.yaml", "/srv/ca.pem", "/data/k3s/server/manifests/own.yaml")
+        .containsKey("/data/k3s/agent/pod-manifests/kube-vip.yaml")
         .doesNotContainKey("/srv/audit.log");
   }
 
