@@ -30,7 +30,7 @@ Feature: Upgrade of a cluster by one minor version under load
     And no acknowledged write is lost
     And no request to the test application failed
 
-  @certify
+  @certify @rows
   Scenario: The operating system is updated, and one node after the other is rebooted
     When the scenario "patch-and-reboot" is run
     Then the verdict is PASS

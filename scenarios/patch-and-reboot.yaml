@@ -22,5 +22,6 @@ change:
 expect:
   verdict: pass
   backup: before-change
-  workload: {failed-requests: 30, longest-gap: 2s} # a reboot ends open connections
+  # The load has up to 64 open connections, so each of the five reboots ends up to 16.
+  workload: {failed-requests: 80, longest-gap: 2s}
   api: {longest-gap: 10s}
