@@ -5,7 +5,6 @@ import dev.firedrill.cli.options.InventoryOption;
 import dev.firedrill.cli.options.OptionValue;
 import dev.firedrill.cli.options.Output;
 import dev.firedrill.distribution.Upgrade;
-import dev.firedrill.model.NodeName;
 import dev.firedrill.model.Seed;
 import dev.firedrill.model.Version;
 import dev.firedrill.operations.core.Attempt;
@@ -13,8 +12,6 @@ import dev.firedrill.operations.core.Operation;
 import dev.firedrill.operations.node.DrainOptions;
 import dev.firedrill.operations.upgrade.Preflight;
 import dev.firedrill.operations.upgrade.RevertedSettings;
-import dev.firedrill.ports.ErrorSummary;
-import dev.firedrill.ports.KubernetesAccess;
 import dev.firedrill.report.folder.RunFolder;
 import dev.firedrill.run.CommandRefused;
 import dev.firedrill.run.ExitCode;
@@ -29,9 +26,7 @@ import dev.firedrill.run.cluster.UpgradeLock;
 import dev.firedrill.run.cluster.UpgradeRunbook;
 import dev.firedrill.run.phase.StopSignal;
 import dev.firedrill.scenario.Scenario;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -229,7 +224,7 @@ final class UpgradeCommand implements Callable<Integer> {
 
   private Scenario fresh(
       InventoryCluster operated, UpgradeRunbook steps, Optional<Version> wanted) {
-    Version present = oldest(operated);
+    Version present = operated.oldestApiServer();
     operated.requireAllNodes(true);
     wanted.ifPresent(operated::requireOwnRelease);
     BiFunction<Version, Version, Scenario> standard = workersOnly ? steps::ofWorkers : steps::of;
@@ -246,25 +241,6 @@ final class UpgradeCommand implements Callable<Integer> {
           ExitCode.INCONCLUSIVE);
     }
     return scenario;
-  }
-
-  /** Returns the oldest version of the API servers. After an interrupted upgrade they differ. */
-  private static Version oldest(InventoryCluster operated) {
-    KubernetesAccess kubernetes = operated.cluster().kubernetes();
-    List<NodeName> nodes = operated.cluster().topology().controlPlanes();
-    try {
-      return nodes.stream()
-          .map(node -> kubernetes.clientOf(node).getKubernetesVersion().getGitVersion())
-          .map(Version::parse)
-          .min(Comparator.naturalOrder())
-          .orElseThrow();
-    } catch (KubernetesClientException e) {
-      throw new CommandRefused(
-          List.of(
-              "cluster %s: cannot read the version of the API servers on %s: %s"
-                  .formatted(operated.name(), nodes, ErrorSummary.of(e))),
-          ExitCode.INCONCLUSIVE);
-    }
   }
 
   private Run resumed(

@@ -146,7 +146,7 @@ final class CoreDns {
             new UpgradeConflict(
                 "the ConfigMap coredns",
                 "plugins that kubeadm knows",
-                "the plugins " + String.join(", ", unknownPlugins),
+                "plugins that kubeadm does not know: " + String.join(", ", unknownPlugins),
                 Optional.of(
                     "the upgrade keeps their configuration; check that CoreDNS %s accepts it"
                         .formatted(target))));

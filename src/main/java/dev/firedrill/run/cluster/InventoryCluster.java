@@ -15,7 +15,9 @@ import dev.firedrill.model.NodeName;
 import dev.firedrill.model.Version;
 import dev.firedrill.operations.core.Attempt;
 import dev.firedrill.operations.core.OperationContext;
+import dev.firedrill.ports.ErrorSummary;
 import dev.firedrill.ports.FileNotAccessible;
+import dev.firedrill.ports.KubernetesAccess;
 import dev.firedrill.ports.NodeUnreachable;
 import dev.firedrill.release.Releases;
 import dev.firedrill.run.CommandRefused;
@@ -25,6 +27,7 @@ import dev.firedrill.scenario.InventoryFile;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 
@@ -232,6 +235,25 @@ public record InventoryCluster(SshCluster cluster, Distribution distribution)
           List.of(
               "cluster %s: the API server did not answer, so nodes other than %s are unknown. Next: repeat the command when it answers"
                   .formatted(name(), cluster.topology().machineNames())),
+          ExitCode.INCONCLUSIVE);
+    }
+  }
+
+  /** Returns the oldest version of the API servers. After an interrupted upgrade they differ. */
+  public Version oldestApiServer() {
+    KubernetesAccess kubernetes = cluster.kubernetes();
+    List<NodeName> nodes = cluster.topology().controlPlanes();
+    try {
+      return nodes.stream()
+          .map(node -> kubernetes.clientOf(node).getKubernetesVersion().getGitVersion())
+          .map(Version::parse)
+          .min(Comparator.naturalOrder())
+          .orElseThrow();
+    } catch (KubernetesClientException e) {
+      throw new CommandRefused(
+          List.of(
+              "cluster %s: cannot read the version of the API servers on %s: %s"
+                  .formatted(name(), nodes, ErrorSummary.of(e))),
           ExitCode.INCONCLUSIVE);
     }
   }

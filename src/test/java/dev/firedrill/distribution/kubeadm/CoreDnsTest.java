@@ -97,7 +97,7 @@ class CoreDnsTest {
         .singleElement()
         .satisfies(each -> assertThat(each.advice()).isPresent())
         .extracting(UpgradeConflict::observed)
-        .isEqualTo("the plugins template");
+        .isEqualTo("plugins that kubeadm does not know: template");
     assertThat(CoreDns.of(client).ignoredChecks()).containsExactly("CoreDNSUnsupportedPlugins");
   }
 
