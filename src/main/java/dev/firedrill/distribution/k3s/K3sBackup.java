@@ -6,6 +6,7 @@ import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.distribution.Backup;
 import dev.firedrill.distribution.ReferencedFiles;
 import dev.firedrill.distribution.Snapshot;
+import dev.firedrill.model.HostPort;
 import dev.firedrill.model.NodeRole;
 import dev.firedrill.model.Sha256;
 import dev.firedrill.ports.Command;
@@ -44,9 +45,9 @@ class K3sBackup implements Backup {
 
   @Override
   public Snapshot saveSnapshot(NodeShell controlPlane) {
-    K3sFiles paths = flavor.files(controlPlane);
-    String folder = emptyFolder(controlPlane, paths);
-    save(controlPlane, paths, folder);
+    K3sOptions options = flavor.options(controlPlane);
+    String folder = emptyFolder(controlPlane, options.files());
+    save(controlPlane, options, folder);
     // k3s adds the node name and the time to the file name. The folder contains only this file.
     String saved = RequiredCommand.run(controlPlane, Command.of("ls", folder)).strip();
     String file = folder + "/" + saved;
@@ -64,10 +65,10 @@ class K3sBackup implements Backup {
   }
 
   /** k3s may refuse the snapshot for a short time. The exception then permits a retry. */
-  private static void save(NodeShell server, K3sFiles paths, String folder) {
-    Command save =
-        paths
-            .command(
+  private void save(NodeShell server, K3sOptions options, String folder) {
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
                 "etcd-snapshot",
                 "save",
                 "--name",
@@ -75,8 +76,9 @@ class K3sBackup implements Backup {
                 "--etcd-snapshot-dir",
                 folder,
                 "--etcd-snapshot-compress=false",
-                "--etcd-s3=false")
-            .within(LIMIT);
+                "--etcd-s3=false"));
+    ownServer(server, options).ifPresent(arguments::add);
+    Command save = options.files().command(arguments.toArray(String[]::new)).within(LIMIT);
     CommandResult result = server.run(save);
     if (!result.succeeded()) {
       CommandFailed failed = new CommandFailed(server.node(), save, result);
@@ -84,6 +86,25 @@ class K3sBackup implements Backup {
           ? new EtcdUnavailable(String.valueOf(failed.getMessage()), failed)
           : failed;
     }
+  }
+
+  /**
+   * The flag that sends the request to this server; empty if k3s does so by itself. Otherwise
+   * v1.29.4 asks the server that this one joined, or a loopback address on which it does not
+   * listen. Later releases renamed the flag, and earlier ones ask no server.
+   */
+  private Optional<String> ownServer(NodeShell server, K3sOptions options) {
+    Optional<String> bound = options.value("bind-address").filter(ip -> !ip.matches("[0.:]+"));
+    if (bound.isEmpty() && options.value(K3sOptions.SERVER).isEmpty()) {
+      return Optional.empty();
+    }
+    String help = server.run(options.files().command("etcd-snapshot", "save", "--help")).stdout();
+    String url = HostPort.https(bound.orElse("127.0.0.1"), flavor == Flavor.RKE2 ? 9345 : 6443);
+    return Stream.of("--etcd-server", "--server")
+        .filter(flag -> help.contains(flag + " "))
+        .findFirst()
+        .filter(flag -> bound.isPresent() || flag.equals("--server"))
+        .map(flag -> flag + "=" + url);
   }
 
   @Override

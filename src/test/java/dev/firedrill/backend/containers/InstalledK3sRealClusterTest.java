@@ -57,7 +57,7 @@ class InstalledK3sRealClusterTest {
 
   @Test
   void a_cluster_with_etcd_is_backed_up_upgraded_and_restored() throws IOException {
-    operate(List.of(SERVER, AGENT), "--cluster-init");
+    operate(List.of(SERVER, AGENT), "--cluster-init --bind-address " + SERVER.address());
   }
 
   @Test

@@ -8,7 +8,10 @@ import dev.firedrill.commandline.UnexpectedContent;
 import dev.firedrill.distribution.Snapshot;
 import dev.firedrill.ports.EtcdUnavailable;
 import dev.firedrill.testing.ScriptedShell;
+import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class K3sBackupTest {
 
@@ -30,6 +33,30 @@ class K3sBackupTest {
             "/usr/local/bin/k3s etcd-snapshot save --name snapshot --etcd-snapshot-dir"
                 + " /var/lib/rancher/k3s/server/db/firedrill --etcd-snapshot-compress=false"
                 + " --etcd-s3=false");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'server: https://lb:6443', --server, --server=https://127.0.0.1:6443",
+    "'server: https://lb:6443', --etcd-server, --etcd-s3=false",
+    "'bind-address: 10.0.0.11', --server, --server=https://10.0.0.11:6443",
+    "'bind-address: fd00::11', --etcd-server, --etcd-server=https://[fd00::11]:6443",
+    "'bind-address: 0.0.0.0', --server, --etcd-s3=false",
+    "'bind-address: 10.0.0.11', --name, --etcd-s3=false"
+  })
+  void the_snapshot_is_requested_from_the_same_server(String option, String known, String last) {
+    shell
+        .having(Flavor.K3S.config(), option.getBytes(StandardCharsets.UTF_8))
+        .answering("/usr/local/bin/k3s etcd-snapshot save --help", known + " value")
+        .answering(
+            "etcdutl snapshot status",
+            "{\"hash\":1,\"revision\":1,\"totalKey\":1,\"totalSize\":1}");
+    new K3sBackup(Flavor.K3S).saveSnapshot(shell);
+    assertThat(shell.lines())
+        .filteredOn(line -> line.contains("save --name"))
+        .singleElement()
+        .asString()
+        .endsWith(" " + last);
   }
 
   @Test

@@ -92,6 +92,9 @@ public final class K3s implements Tool {
     Machine machine = invocation.machine();
     Layout layout = Layout.of(machine);
     List<String> argv = invocation.argv();
+    if (argv.contains("--help")) {
+      return Output.printed("   --etcd-server value, -s value\n");
+    }
     Optional<EtcdMember> member = server(machine).filter(Server::isUp).flatMap(Server::etcd);
     if (member.isEmpty()) {
       return fatal("Get \"https://127.0.0.1:6443/db/info\": connect: connection refused");
