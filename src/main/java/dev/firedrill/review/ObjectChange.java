@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.client.dsl.NamespaceableResource;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,6 +21,9 @@ import java.util.List;
 public record ObjectChange(List<ApiObject> applied, List<ApiObject> deleted) {
   private static final String NAMESPACED =
       "Deployment|StatefulSet|DaemonSet|CronJob|Service|ConfigMap|NetworkPolicy|Role|RoleBinding";
+
+  /** As {@code retry.DefaultRetry} of client-go. */
+  private static final int ATTEMPTS = 5;
 
   /** Puts objects without a namespace into "default", and namespaces first. */
   public ObjectChange {
@@ -61,7 +65,7 @@ public record ObjectChange(List<ApiObject> applied, List<ApiObject> deleted) {
         Resource<HasMetadata> resource = resource(client, object);
         if (object.kind().matches(NAMESPACED + "|ClusterRole(Binding)?")
             && resource.get() != null) {
-          resource.dryRun(dryRun).fieldValidation(Validation.STRICT).update();
+          replace(resource, dryRun);
         } else if (object.is("Namespace") && resource.get() != null) {
           resource.patch(
               new PatchContext.Builder()
@@ -90,6 +94,20 @@ public record ObjectChange(List<ApiObject> applied, List<ApiObject> deleted) {
       }
     }
     return refused;
+  }
+
+  /** A controller can write the status after the client has read the resource version. */
+  private static void replace(Resource<HasMetadata> resource, boolean dryRun) {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        resource.dryRun(dryRun).fieldValidation(Validation.STRICT).update();
+        return;
+      } catch (KubernetesClientException e) {
+        if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || attempt == ATTEMPTS) {
+          throw e;
+        }
+      }
+    }
   }
 
   private static Resource<HasMetadata> resource(KubernetesClient client, ApiObject object) {
