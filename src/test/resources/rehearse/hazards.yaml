@@ -1,4 +1,4 @@
-# a budget without room
+# a budget without room, whose pods share a node
 apiVersion: v1
 kind: Namespace
 metadata: {name: budget}
@@ -12,6 +12,11 @@ spec:
   template:
     metadata: {labels: {app: web}}
     spec:
+      affinity:
+        podAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm: {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: web}}}
       containers: [{name: web, image: example.com/web:1, resources: {requests: {cpu: 10m}}}]
 ---
 apiVersion: policy/v1
@@ -202,3 +207,20 @@ webhooks:
     namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: webhook}}
     rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
     clientConfig: {service: {namespace: webhook, name: guard, path: /validate}}
+---
+# no hazard: pods that start one after the other, and so need long to move
+apiVersion: v1
+kind: Namespace
+metadata: {name: slow}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: shards, namespace: slow}
+spec:
+  replicas: 24
+  serviceName: shards
+  selector: {matchLabels: {app: shards}}
+  template:
+    metadata: {labels: {app: shards}}
+    spec:
+      containers: [{name: shards, image: example.com/web:1}]

@@ -3,9 +3,11 @@ package dev.firedrill.rehearse;
 import dev.firedrill.review.Finding;
 import dev.firedrill.review.Finding.Severity;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The findings of a rehearsal. A problem that several nodes show is kept once, in its worst form.
@@ -13,6 +15,7 @@ import java.util.Map;
 final class Findings {
 
   private final Map<String, Finding> found = new LinkedHashMap<>();
+  private final Set<String> forced = new HashSet<>();
 
   /** Only that scheduler knows where it places its pods. */
   void scheduler(String name) {
@@ -32,9 +35,16 @@ final class Findings {
         (known, other) -> other.severity().compareTo(known.severity()) < 0 ? other : known);
   }
 
+  /** The rehearsal deletes pods of this workload, so that no drain causes its interruption. */
+  void forced(String workload) {
+    forced.add(workload);
+  }
+
   /** Reports a workload with several pods, none of which was ready for a moment. */
   void interrupted(Workload workload) {
-    boolean known = found.values().stream().anyMatch(each -> each.object().equals(workload.name()));
+    boolean known =
+        forced.contains(workload.name())
+            || found.values().stream().anyMatch(each -> each.object().equals(workload.name()));
     if (workload.before() > 1 && workload.fewest() == 0 && !known) {
       add(
           new Finding(

@@ -16,8 +16,12 @@ final class MissingPods {
     this.client = client;
   }
 
-  /** The reason as the scheduler, the controller manager or the API server gives it. */
   String reason(String workload) {
+    return obstacle(workload).orElse("its pods are not ready yet");
+  }
+
+  /** What the scheduler, the controller manager or the API server says against a pod, if any. */
+  Optional<String> obstacle(String workload) {
     String[] parts = workload.split("[ /]");
     String namespace = parts[1];
     LabelSelector selector = selector(parts[0], namespace, parts[2]);
@@ -34,7 +38,7 @@ final class MissingPods {
             // What would happen if the scheduler evicted other pods is not the cause.
             .map(message -> message.replaceFirst("\\.?( *preemption: .*)?$", ""))
             .findFirst();
-    return unscheduled.or(() -> refusal(namespace, parts[2])).orElse("its pods are not ready yet");
+    return unscheduled.or(() -> refusal(namespace, parts[2]));
   }
 
   private LabelSelector selector(String kind, String namespace, String name) {

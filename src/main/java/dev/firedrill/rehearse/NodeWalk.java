@@ -25,9 +25,11 @@ import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Drains, upgrades and uncordons one node after the other. */
@@ -38,11 +40,15 @@ final class NodeWalk {
 
   static final Duration RETURNED_LIMIT = Duration.ofSeconds(15);
 
+  /** Pods without an obstacle get more time: they start one by one, or this computer is busy. */
+  private static final Duration STARTING_LIMIT = Duration.ofMinutes(1);
+
   private final OperationContext context;
   private final ReadinessWatch readiness;
   private final HomeReadiness home;
   private final Findings findings;
   private final Consumer<String> progress;
+  private final Set<String> neverStarting = new HashSet<>();
 
   NodeWalk(
       OperationContext context,
@@ -107,6 +113,7 @@ final class NodeWalk {
       if (attempt instanceof Attempt.Failed failed) {
         blocked(node, failed, blocked);
         // The rest of the rehearsal shows what follows once this is changed.
+        PodRemoval.podsToMove(client(), node).forEach(pod -> findings.forced(workload(pod)));
         drain.force(node);
       }
       Duration took = Duration.between(start, context.now()).plus(longerAtHome(before));
@@ -225,8 +232,30 @@ final class NodeWalk {
           limit);
       return List.of();
     } catch (WaitTimeout stillMissing) {
+      awaitStarting();
       return readiness.below();
     }
+  }
+
+  private void awaitStarting() {
+    try {
+      context.await(
+          new Condition<>(
+              "started",
+              "the pods without an obstacle",
+              () -> Poll.when(starting().isEmpty(), () -> "not in " + starting())),
+          STARTING_LIMIT);
+    } catch (WaitTimeout stuck) {
+      neverStarting.addAll(starting());
+    }
+  }
+
+  private List<String> starting() {
+    MissingPods missing = new MissingPods(client());
+    return readiness.below().stream()
+        .filter(workload -> !neverStarting.contains(workload))
+        .filter(workload -> missing.obstacle(workload).isEmpty())
+        .toList();
   }
 
   /** What a kubelet of the new version writes. */
