@@ -180,20 +180,7 @@ final class CertificatesCommand implements Callable<Integer> {
   }
 
   private void lines(CertificateReport report) {
-    output.line(
-        "%-10s %-25s %9s  %-26s %s"
-            .formatted("node", "certificate", "days left", "issuer", "file"));
-    for (CertificateReport.Entry each : report.entries()) {
-      output.line(
-          "%-10s %-25s %9d  %-26s %s%s"
-              .formatted(
-                  each.node(),
-                  each.name(),
-                  each.daysLeft(),
-                  each.issuer(),
-                  each.file(),
-                  each.alert() ? "  ALERT" : ""));
-    }
+    report.table().forEach(output::line);
     output.line(
         "%d certificates, %d of them end within %d days"
             .formatted(report.entries().size(), report.alerts().size(), withinDays));

@@ -6,7 +6,10 @@ import dev.firedrill.operations.core.OperationContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 
 /**
  * All certificates on all nodes at one moment, including those in kubeconfig files.
@@ -77,22 +80,61 @@ public record CertificateReport(Instant at, Duration within, List<Entry> entries
     return entries.stream().filter(Entry::alert).toList();
   }
 
-  /** A text file for the node exporter of Prometheus: remaining seconds, negative after expiry. */
-  public String prometheus() {
-    StringBuilder text = new StringBuilder();
-    text.append("# HELP ").append(METRIC).append(" Time until a certificate expires.\n");
-    text.append("# TYPE ").append(METRIC).append(" gauge\n");
+  /** The lines of a table. Certificates that share a name and a file also show their subjects. */
+  public List<String> table() {
+    String row =
+        "%%-%ds  %%-%ds  %%9s  %%-%ds  %%s"
+            .formatted(
+                width("node", Entry::node),
+                width("certificate", this::title),
+                width("issuer", Entry::issuer));
+    List<String> lines = new ArrayList<>();
+    lines.add(row.formatted("node", "certificate", "days left", "issuer", "file"));
     for (Entry each : entries) {
-      text.append(
-          "%s{node=\"%s\",certificate=\"%s\",file=\"%s\",issuer=\"%s\"} %d\n"
+      String file = each.file() + (each.alert() ? "  ALERT" : "");
+      lines.add(row.formatted(each.node(), title(each), each.daysLeft(), each.issuer(), file));
+    }
+    return lines;
+  }
+
+  private int width(String heading, Function<Entry, String> column) {
+    return entries.stream()
+        .map(column)
+        .mapToInt(String::length)
+        .reduce(heading.length(), Math::max);
+  }
+
+  private String title(Entry entry) {
+    boolean shared =
+        entries.stream()
+            .filter(each -> each.node().equals(entry.node()) && each.file().equals(entry.file()))
+            .anyMatch(each -> each.name().equals(entry.name()) && !each.equals(entry));
+    return shared ? "%s (%s)".formatted(entry.name(), entry.subject()) : entry.name();
+  }
+
+  /**
+   * A text file for the node exporter of Prometheus: remaining seconds, negative after expiry. The
+   * exporter refuses a repeated series, so of certificates with equal labels, the first to end
+   * counts.
+   */
+  public String prometheus() {
+    Map<String, Long> series = new LinkedHashMap<>();
+    for (Entry each : entries) {
+      series.merge(
+          "%s{node=\"%s\",certificate=\"%s\",file=\"%s\",issuer=\"%s\"}"
               .formatted(
                   METRIC,
                   label(each.node()),
                   label(each.name()),
                   label(each.file()),
-                  label(each.issuer()),
-                  Duration.between(at, each.notAfter()).toSeconds()));
+                  label(each.issuer())),
+          Duration.between(at, each.notAfter()).toSeconds(),
+          Math::min);
     }
+    StringBuilder text = new StringBuilder();
+    text.append("# HELP ").append(METRIC).append(" Time until a certificate expires.\n");
+    text.append("# TYPE ").append(METRIC).append(" gauge\n");
+    series.forEach((name, seconds) -> text.append(name).append(' ').append(seconds).append('\n'));
     return text.toString();
   }
 

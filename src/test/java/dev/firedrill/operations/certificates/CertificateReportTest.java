@@ -51,4 +51,23 @@ class CertificateReportTest {
             file="/etc/kubernetes/admin.conf",issuer="CN=kubernetes"} -3600
             """);
   }
+
+  @Test
+  void a_chain_has_a_row_for_each_subject_and_no_repeated_metric() {
+    CertificateReport report =
+        new CertificateReport(
+            NOW, Duration.ofDays(30), List.of(ofChain("CN=root", 900), ofChain("CN=middle", 1)));
+    assertThat(report.table())
+        .containsExactly(
+            "node              certificate     days left  issuer   file",
+            "cp-1.example.org  ca (CN=root)          900  CN=root  /ca.crt",
+            "cp-1.example.org  ca (CN=middle)          1  CN=root  /ca.crt  ALERT");
+    assertThat(report.prometheus()).containsOnlyOnce("{").endsWith(" 86400\n");
+  }
+
+  private static CertificateReport.Entry ofChain(String subject, int days) {
+    Instant end = NOW.plus(Duration.ofDays(days));
+    return new CertificateReport.Entry(
+        "cp-1.example.org", "ca", "/ca.crt", subject, "CN=root", end, days, days < 30);
+  }
 }
