@@ -4,6 +4,7 @@ import static dev.firedrill.review.Finding.Severity.BLOCKER;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.firedrill.ports.ApiProblem;
+import dev.firedrill.ports.Conflicts;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -12,7 +13,6 @@ import io.fabric8.kubernetes.client.dsl.NamespaceableResource;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,9 +21,6 @@ import java.util.List;
 public record ObjectChange(List<ApiObject> applied, List<ApiObject> deleted) {
   private static final String NAMESPACED =
       "Deployment|StatefulSet|DaemonSet|CronJob|Service|ConfigMap|NetworkPolicy|Role|RoleBinding";
-
-  /** As {@code retry.DefaultRetry} of client-go. */
-  private static final int ATTEMPTS = 5;
 
   /** Puts objects without a namespace into "default", and namespaces first. */
   public ObjectChange {
@@ -98,16 +95,7 @@ public record ObjectChange(List<ApiObject> applied, List<ApiObject> deleted) {
 
   /** A controller can write the status after the client has read the resource version. */
   private static void replace(Resource<HasMetadata> resource, boolean dryRun) {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        resource.dryRun(dryRun).fieldValidation(Validation.STRICT).update();
-        return;
-      } catch (KubernetesClientException e) {
-        if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || attempt == ATTEMPTS) {
-          throw e;
-        }
-      }
-    }
+    Conflicts.retry(() -> resource.dryRun(dryRun).fieldValidation(Validation.STRICT).update());
   }
 
   private static Resource<HasMetadata> resource(KubernetesClient client, ApiObject object) {

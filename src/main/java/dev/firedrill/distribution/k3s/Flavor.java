@@ -52,6 +52,11 @@ enum Flavor {
     return "/var/lib/rancher/" + program;
   }
 
+  /** The port on which a server admits other nodes. k3s shares it with the API. */
+  int supervisorPort() {
+    return this == RKE2 ? K3sConfiguration.SUPERVISOR : 6443;
+  }
+
   K3sService server() {
     return new K3sService(serverUnit);
   }

@@ -35,7 +35,7 @@ class K3sBackup implements Backup {
   private static final String SERVICE_KEY = "/service.key";
 
   /** Ends a loop of links. */
-  private static final int DEPTH = 8;
+  private static final int DEPTH = 9;
 
   private final Flavor flavor;
 
@@ -99,7 +99,7 @@ class K3sBackup implements Backup {
       return Optional.empty();
     }
     String help = server.run(options.files().command("etcd-snapshot", "save", "--help")).stdout();
-    String url = HostPort.https(bound.orElse("127.0.0.1"), flavor == Flavor.RKE2 ? 9345 : 6443);
+    String url = HostPort.https(bound.orElse("127.0.0.1"), flavor.supervisorPort());
     return Stream.of("--etcd-server", "--server")
         .filter(flag -> help.contains(flag + " "))
         .findFirst()

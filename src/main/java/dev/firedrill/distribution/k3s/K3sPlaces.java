@@ -71,8 +71,7 @@ final class K3sPlaces {
   /** Controller managers and the scheduler create their serving certificates at each start. */
   private static List<ServedCertificate> servedByServer(Flavor flavor) {
     return List.of(
-        new ServedCertificate(
-            flavor.toString(), flavor == Flavor.RKE2 ? K3sConfiguration.SUPERVISOR : 6443),
+        new ServedCertificate(flavor.toString(), flavor.supervisorPort()),
         new ServedCertificate("kube-apiserver", flavor == Flavor.RKE2 ? 6443 : 6444),
         new ServedCertificate("etcd", 2379),
         new ServedCertificate("etcd peer", 2380),

@@ -6,12 +6,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.commandline.UnexpectedContent;
+import dev.firedrill.ports.Conflicts;
 import dev.firedrill.ports.NodeShell;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,7 +28,6 @@ final class AddOnSettings {
   /** Exists only while kubeadm runs, or after a kill. */
   private static final String SAVED = "/etc/kubernetes/firedrill-add-ons.json";
 
-  private static final int ATTEMPTS = 20;
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private AddOnSettings() {}
@@ -97,22 +96,15 @@ final class AddOnSettings {
 
   /** Repeats after a conflict, because the rollout that kubeadm started changes the status. */
   static void restore(KubernetesClient client, JsonNode old) {
-    for (int attempt = 1; ; attempt++) {
-      HasMetadata now = client.resource(old.toString()).get();
-      if (now == null) {
-        return;
-      }
-      ObjectNode merged = merged(old, JSON.valueToTree(now));
-      merged.withObject("/metadata").remove("managedFields");
-      try {
-        client.resource(merged.toString()).update();
-        return;
-      } catch (KubernetesClientException e) {
-        if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || attempt == ATTEMPTS) {
-          throw e;
-        }
-      }
-    }
+    Conflicts.retry(
+        () -> {
+          HasMetadata now = client.resource(old.toString()).get();
+          if (now != null) {
+            ObjectNode merged = merged(old, JSON.valueToTree(now));
+            merged.withObject("/metadata").remove("managedFields");
+            client.resource(merged.toString()).update();
+          }
+        });
   }
 
   /** Copies the fields of other programs from the old object into the new one. */

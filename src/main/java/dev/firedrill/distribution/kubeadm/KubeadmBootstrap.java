@@ -71,13 +71,7 @@ final class KubeadmBootstrap implements Bootstrap {
             NodeFiles.DEFAULT_DATA,
             "/etc/cni/net.d",
             "/root/.kube")
-        .flatMap(
-            folder ->
-                node.run(Command.of("ls", folder))
-                    .stdout()
-                    .lines()
-                    .filter(name -> !name.matches("pki|manifests"))
-                    .map(name -> folder + "/" + name))
+        .flatMap(folder -> RequiredCommand.list(node, folder, "(?!(pki|manifests)$).+"))
         .toList();
   }
 
