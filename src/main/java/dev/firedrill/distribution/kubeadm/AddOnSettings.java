@@ -114,6 +114,10 @@ final class AddOnSettings {
         copy(entry.path("fieldsV1"), old, now);
       }
     }
+    if (ManualFields.lacksMemoryLimit(old)) {
+      JsonNode resources = ManualFields.coreDns(old).orElseThrow().get("resources");
+      ManualFields.coreDns(now).ifPresent(container -> container.set("resources", resources));
+    }
     if (old.has("imagePullSecrets")) {
       now.set("imagePullSecrets", old.get("imagePullSecrets"));
     }

@@ -142,8 +142,28 @@ final class ManualFields {
     if (addOn instanceof ServiceAccount account && !account.getImagePullSecrets().isEmpty()) {
       fields.add("imagePullSecrets");
     }
+    if (lacksMemoryLimit(JSON.valueToTree(addOn))) {
+      fields.add("resources");
+    }
     fields.removeAll(LEFT_TO_KUBEADM);
     return fields;
+  }
+
+  /** kubeadm limits the memory of CoreDNS. The API server does not record who removed a field. */
+  static boolean lacksMemoryLimit(JsonNode addOn) {
+    return coreDns(addOn)
+        .filter(each -> each.at("/resources/limits/memory").isMissingNode())
+        .isPresent();
+  }
+
+  /** The container of CoreDNS, if this object has it. */
+  static Optional<ObjectNode> coreDns(JsonNode addOn) {
+    return addOn
+        .at("/spec/template/spec/containers")
+        .valueStream()
+        .filter(each -> each.path("name").asText().equals("coredns"))
+        .map(ObjectNode.class::cast)
+        .findFirst();
   }
 
   static Optional<UpgradeConflict> in(HasMetadata addOn) {
