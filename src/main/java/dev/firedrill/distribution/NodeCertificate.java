@@ -11,12 +11,23 @@ import java.time.Instant;
  * @param subject the subject
  * @param issuer the issuer
  * @param notAfter the expiry date
+ * @param spare true for a further certificate of a bundle: it is neither the first one of its file
+ *     nor in the chain of that one, so it may be unused
  */
 public record NodeCertificate(
-    String name, String file, String subject, String issuer, Instant notAfter) {
+    String name, String file, String subject, String issuer, Instant notAfter, boolean spare) {
 
   /** The remaining validity at that time; negative if the certificate has expired. */
   public Duration left(Instant now) {
     return Duration.between(now, notAfter);
+  }
+
+  /** True if subject and issuer are the same. */
+  boolean isRoot() {
+    return subject.equals(issuer);
+  }
+
+  NodeCertificate named(String other) {
+    return new NodeCertificate(other, file, subject, issuer, notAfter, spare);
   }
 }

@@ -4,9 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.firedrill.backend.simulated.kernel.Simulation;
+import dev.firedrill.backend.simulated.pki.Authority;
+import dev.firedrill.backend.simulated.pki.IssuedCertificate;
+import dev.firedrill.backend.simulated.pki.Keys;
+import dev.firedrill.backend.simulated.pki.Subject;
 import dev.firedrill.commandline.UnexpectedContent;
 import dev.firedrill.distribution.CertificatePlace.Kind;
 import dev.firedrill.testing.ScriptedShell;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -65,5 +73,30 @@ class CertificateFilesTest {
                     "-----BEGIN CERTIFICATE-----\nMIIB"))
         .isInstanceOf(UnexpectedContent.class)
         .hasMessageContaining("127.0.0.1:6443");
+  }
+
+  @Test
+  void the_chain_of_a_leaf_is_listed_without_its_root_and_without_known_cas() {
+    Keys keys = new Keys(new Simulation(7));
+    Authority root = Authority.create(keys, "root", Instant.EPOCH, Authority.AUTHORITY_VALIDITY);
+    IssuedCertificate middle =
+        root.issue(keys, Subject.client("middle"), Instant.EPOCH, Duration.ofDays(12));
+    String leaf =
+        Authority.parse(middle.certificatePem().getBytes(UTF_8), middle.keyPem().getBytes(UTF_8))
+            .issue(keys, Subject.client("leaf"), Instant.EPOCH, Authority.LEAF_VALIDITY)
+            .certificatePem();
+    node.having(
+        FILE, (leaf + root.asIssued().certificatePem() + middle.certificatePem()).getBytes(UTF_8));
+    node.having("/ca.crt", middle.certificatePem().getBytes(UTF_8));
+    CertificatePlace place = new CertificatePlace("one", FILE, "/ca", Kind.LEAF);
+    CertificatePlace ca = new CertificatePlace("ca", "/ca.crt", "/ca", Kind.AUTHORITY);
+    assertThat(CertificateFiles.inUse(node, List.of(place), List.of()))
+        .noneMatch(NodeCertificate::spare)
+        .extracting(each -> each.name() + " " + each.subject())
+        .containsExactly("one CN=leaf", "chain of one CN=middle");
+    assertThat(CertificateFiles.inUse(node, List.of(place, ca), List.of()))
+        .extracting(NodeCertificate::name)
+        .containsExactly("one", "ca");
+    assertThat(CertificateFiles.inUse(node, List.of(), List.of(place))).hasSize(3);
   }
 }

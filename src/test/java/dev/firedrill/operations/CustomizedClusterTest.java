@@ -33,8 +33,13 @@ import dev.firedrill.ports.Command;
 import dev.firedrill.ports.NodeShell;
 import dev.firedrill.scenario.TopologyFile;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
@@ -236,5 +241,46 @@ class CustomizedClusterTest {
     assertThatThrownBy(() -> preflight.run(context)).hasMessageContaining(file + ", without which");
     new BackUpEtcd().run(context);
     assertThat(new BackUpConfiguration().run(context)).contains(file + ", which does not exist");
+  }
+
+  @Test
+  void an_ending_ca_fails_the_preflight_in_a_chain_and_only_alerts_in_a_bundle() {
+    String pki = "/etc/kubernetes/pki/";
+    String file = pki + "own.pem";
+    String ending =
+        new CertificateReissue(shell().read(pki + "ca.crt"), shell().read(pki + "ca.key"))
+            .of(shell().read(pki + "ca.crt"), context.now(), context.now().plusSeconds(3600));
+    String chain = new String(shell().read(pki + "apiserver.crt"), US_ASCII) + ending;
+    shell().write(file, chain.getBytes(US_ASCII), "0600");
+    String port = "--secure-port=6443";
+    replace(MANIFESTS + "kube-apiserver.yaml", port, port + "\n    - --oidc-ca-file=" + file);
+    pass(Duration.ofMinutes(1));
+    Preflight preflight = new Preflight(VERSION, VERSION, Preflight.ANY_BACKUP, DrainOptions.NONE);
+    assertThatThrownBy(() -> preflight.run(context))
+        .hasMessageContaining("CN=kubernetes expires")
+        .hasMessageNotContaining("this bundle");
+    String bundle = new String(shell().read(pki + "front-proxy-ca.crt"), US_ASCII) + ending;
+    shell().write(file, bundle.getBytes(US_ASCII), "0600");
+    // The worker has not joined, so preflight fails.
+    assertThatThrownBy(() -> preflight.run(context)).hasMessageContaining("this bundle");
+    assertThat(CertificateReport.of(context, Duration.ofDays(30)).alerts())
+        .extracting(CertificateReport.Entry::file)
+        .containsExactly(file);
+  }
+
+  @Test
+  void an_upgrade_does_not_limit_the_memory_of_coredns_again() {
+    Resource<Deployment> dns =
+        client().apps().deployments().inNamespace("kube-system").withName("coredns");
+    dns.patch(
+        PatchContext.of(PatchType.JSON),
+        "[{\"op\": \"remove\", \"path\": \"/spec/template/spec/containers/0/resources/limits\"}]");
+    Version to = Version.parse("v1.37.3");
+    new LoadImages(to).run(context);
+    new UpgradeFirstControlPlane(NODE, to).run(context);
+    Container container = dns.get().getSpec().getTemplate().getSpec().getContainers().get(0);
+    assertThat(container.getImage()).endsWith("v1.14.6");
+    assertThat(container.getResources().getLimits()).isEmpty();
+    assertThat(container.getResources().getRequests()).containsKey("memory");
   }
 }

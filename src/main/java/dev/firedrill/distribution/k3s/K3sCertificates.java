@@ -48,14 +48,9 @@ record K3sCertificates(Flavor flavor) implements Certificates {
           "no such folder",
           "write the folder that " + flavor + " uses as \"data-dir\" into " + flavor.config());
     }
-    List<CertificatePlace> own = K3sPlaces.of(paths, role);
-    Stream<String> named =
-        options
-            .inputs(role)
-            .filter(file -> own.stream().noneMatch(place -> place.file().equals(file)));
+    List<CertificatePlace> named = CertificatePlace.among(options.inputs(role)).toList();
     return Stream.concat(
-            Stream.concat(own.stream(), CertificatePlace.among(named))
-                .flatMap(place -> CertificateFiles.read(node, place).stream()),
+            CertificateFiles.inUse(node, K3sPlaces.of(paths, role), named).stream(),
             K3sPlaces.served(flavor, role).stream().flatMap(served -> served.on(node).stream()))
         .toList();
   }

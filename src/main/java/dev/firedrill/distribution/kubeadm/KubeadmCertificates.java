@@ -58,10 +58,13 @@ final class KubeadmCertificates implements Certificates {
   @Override
   public List<NodeCertificate> inUse(NodeShell node, NodeRole role) {
     CertificatePlaces places = new CertificatePlaces(NodeFiles.on(node));
-    List<NodeCertificate> found = new ArrayList<>();
-    for (CertificatePlace place : places.of(role)) {
-      List<NodeCertificate> read = CertificateFiles.read(node, place);
-      if (read.isEmpty() && places.isNamedByManifest(place)) {
+    List<CertificatePlace> own = places.of(role);
+    List<NodeCertificate> found =
+        CertificateFiles.inUse(
+            node, own, role == NodeRole.WORKER ? List.of() : places.additional(node));
+    for (CertificatePlace place : own) {
+      if (places.isNamedByManifest(place)
+          && found.stream().noneMatch(each -> each.file().equals(place.file()))) {
         throw UnexpectedContent.on(
             node.node(),
             place.file(),
@@ -69,14 +72,6 @@ final class KubeadmCertificates implements Certificates {
             "no such file, or no certificate in it",
             "restore the file from a backup, or renew the certificate; nothing was changed");
       }
-      found.addAll(read);
-    }
-    if (role != NodeRole.WORKER) {
-      places.additional(node).stream()
-          .filter(
-              place ->
-                  places.of(role).stream().noneMatch(known -> known.file().equals(place.file())))
-          .forEach(place -> found.addAll(CertificateFiles.read(node, place)));
     }
     return found;
   }

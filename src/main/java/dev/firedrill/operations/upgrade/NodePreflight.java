@@ -151,12 +151,7 @@ final class NodePreflight {
             .distribution()
             .certificates()
             .inUse(context.shell(machine.name()), machine.role())) {
-      checks.check(
-          "certificate validity",
-          certificate.file() + " on node " + machine.name(),
-          certificate.notAfter().isAfter(needed),
-          "valid until after " + needed,
-          "expires " + certificate.notAfter());
+      validity(machine, certificate, needed);
       context
           .distribution()
           .certificates()
@@ -167,6 +162,26 @@ final class NodePreflight {
                       "validity after the renewal",
                       found.object() + " on node " + machine.name(),
                       found));
+    }
+  }
+
+  /** Bundles often keep CAs that have expired and sign nothing. */
+  private void validity(Machine machine, NodeCertificate certificate, Instant needed) {
+    String check = "certificate validity";
+    String object = certificate.file() + " on node " + machine.name();
+    boolean valid = certificate.notAfter().isAfter(needed);
+    String expected = "valid until after " + needed;
+    String observed = certificate.subject() + " expires " + certificate.notAfter();
+    if (!certificate.spare()) {
+      checks.check(check, object, valid, expected, observed);
+    } else if (!valid) {
+      checks.advise(
+          check,
+          object,
+          false,
+          expected,
+          observed,
+          "renew it, or remove it from this bundle if it is unused");
     }
   }
 

@@ -69,7 +69,7 @@ public final class ClusterBackups {
             () ->
                 new CommandRefused(
                     List.of(
-                        "no backup of cluster %s in %s; \"firedrill backup\" creates one"
+                        "no backup of cluster %s in %s; \"firedrill backup\" creates one. The backups of upgrades are kept apart"
                             .formatted(cluster, place.in(cluster).place())),
                     ExitCode.INCONCLUSIVE));
   }
