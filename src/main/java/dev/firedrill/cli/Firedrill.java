@@ -112,6 +112,7 @@ public final class Firedrill implements Runnable {
     line.addSubcommand(new RehearseCommand(home));
     line.addSubcommand(new BackupCommand());
     line.addSubcommand(new VerifyBackupCommand());
+    line.addSubcommand(new ExtractBackupCommand());
     line.addSubcommand(new UpgradeCommand(home, stop));
     line.addSubcommand(EksCommand.of(home));
     line.addSubcommand(new CleanCommand());

@@ -77,8 +77,13 @@ public interface Certificates {
    */
   void trustAuthority(NodeShell node, NodeRole role, byte[] certificate);
 
-  /** Advice if an upgrade replaces this certificate by one that expires earlier. */
-  default Optional<UpgradeConflict> shortenedByUpgrade(NodeCertificate certificate, Instant now) {
-    return Optional.empty();
+  /**
+   * Advice for the certificates that an upgrade replaces by shorter ones, or by ones of another CA.
+   *
+   * @param inUse the certificates of that control plane node
+   */
+  default List<UpgradeConflict> changedByUpgrade(
+      NodeShell node, List<NodeCertificate> inUse, Instant now) {
+    return List.of();
   }
 }

@@ -2,6 +2,10 @@ package dev.firedrill.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.firedrill.backup.BackupPart;
+import dev.firedrill.backup.BackupSet;
+import dev.firedrill.backup.SetEntry;
+import dev.firedrill.run.BackupLocation;
 import dev.firedrill.run.ProjectFiles;
 import dev.firedrill.run.cluster.Backends;
 import dev.firedrill.run.phase.StopSignal;
@@ -10,10 +14,14 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,5 +114,39 @@ class InventoryCommandsTest {
     assertThat(firedrill("certificates", "run", "--inventory", inventory("kubeadm", 1)))
         .isEqualTo(64);
     assertThat(err.toString()).contains("expected either --inventory FILE or the folder of a held");
+  }
+
+  @Test
+  void the_files_of_an_encrypted_set_are_extracted_except_damaged_ones() throws IOException {
+    Path key = Files.writeString(folder.resolve("key"), "A".repeat(43) + "=");
+    String place = folder.resolve("set").toString();
+    BackupSet set = new BackupLocation(key, place, Map.of()).in("");
+    List<SetEntry> entries =
+        Stream.of("pki/good", "pki/damaged")
+            .map(
+                name ->
+                    set.store(
+                        name,
+                        BackupPart.PKI,
+                        "cp-1",
+                        "",
+                        Instant.EPOCH,
+                        "secret".getBytes(StandardCharsets.UTF_8)))
+            .toList();
+    set.commit(BackupPart.PKI, entries);
+    Path files = folder.resolve("files");
+    assertThat(firedrill("extract-backup", place, files.toString())).isEqualTo(2);
+    assertThat(err.toString()).contains("no key");
+    assertThat(firedrill("extract-backup", place, files.toString(), "--backup-key=" + key))
+        .isZero();
+    assertThat(files.resolve("pki/damaged")).hasContent("secret");
+    assertThat(firedrill("extract-backup", place, files.toString(), "--backup-key=" + key))
+        .isEqualTo(64);
+    set.tamperStored(entries.get(1), new byte[] {1});
+    Path rest = folder.resolve("rest");
+    assertThat(firedrill("extract-backup", place, rest.toString(), "--backup-key=" + key))
+        .isEqualTo(1);
+    assertThat(rest.resolve("pki/good")).hasContent("secret");
+    assertThat(rest.resolve("pki/damaged")).doesNotExist();
   }
 }

@@ -11,6 +11,7 @@ import dev.firedrill.commandline.CertificateReissue;
 import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.distribution.kubeadm.KubeadmDistribution;
 import dev.firedrill.model.NodeName;
+import dev.firedrill.model.NodeRole;
 import dev.firedrill.model.Topology;
 import dev.firedrill.model.Version;
 import dev.firedrill.operations.backup.BackUpConfiguration;
@@ -282,5 +283,24 @@ class CustomizedClusterTest {
     assertThat(container.getImage()).endsWith("v1.14.6");
     assertThat(container.getResources().getLimits()).isEmpty();
     assertThat(container.getResources().getRequests()).containsKey("memory");
+  }
+
+  @Test
+  void a_certificate_of_another_issuer_is_named_by_the_preflight_and_saved_with_its_key() {
+    String pki = "/etc/kubernetes/pki/";
+    Preflight preflight = new Preflight(VERSION, VERSION, Preflight.ANY_BACKUP, DrainOptions.NONE);
+    // The worker has not joined, so preflight fails.
+    assertThatThrownBy(() -> preflight.run(context)).hasMessageNotContaining("its issuer is");
+    byte[] other = shell().read(pki + "front-proxy-client.crt");
+    shell().write(pki + "etcd/healthcheck-client.crt", other, "0644");
+    assertThatThrownBy(() -> preflight.run(context))
+        .hasMessageContaining(
+            "healthcheck-client.crt on node cp-1: its issuer is CN=front-proxy-ca");
+    RequiredCommand.run(shell(), RequiredCommand.remove(pki + "etcd/ca.key"));
+    assertThatThrownBy(() -> preflight.run(context)).hasMessageNotContaining("its issuer is");
+    assertThat(context.distribution().backup().configuration(shell(), NodeRole.CONTROL_PLANE))
+        .containsEntry(pki + "etcd/healthcheck-client.crt", other)
+        .containsKeys(
+            pki + "etcd/peer.key", "/etc/kubernetes/admin.conf", "/var/lib/kubelet/config.yaml");
   }
 }

@@ -4,6 +4,8 @@ import dev.firedrill.commandline.Crictl;
 import dev.firedrill.commandline.Etcd;
 import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.distribution.Backup;
+import dev.firedrill.distribution.CertificatePlace;
+import dev.firedrill.distribution.CertificatePlace.Kind;
 import dev.firedrill.distribution.Snapshot;
 import dev.firedrill.model.NodeRole;
 import dev.firedrill.model.Sha256;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Backs up etcd and the files that identify the cluster ("Operating etcd clusters" in the
@@ -104,6 +107,7 @@ final class KubeadmBackup implements Backup {
   @Override
   public SortedMap<String, byte[]> configuration(NodeShell controlPlane, NodeRole role) {
     SortedMap<String, byte[]> files = new TreeMap<>();
+    forRestoreByHand(controlPlane, role).forEach(path -> add(controlPlane, path, files));
     if (role == NodeRole.ETCD) {
       add(controlPlane, ETCD_MANIFEST, files);
       return files;
@@ -118,6 +122,21 @@ final class KubeadmBackup implements Backup {
         .forEach(pod -> files.putAll(NamedFiles.on(controlPlane, pod)));
     StaticPod.othersOn(controlPlane).forEach(path -> add(controlPlane, path, files));
     return files;
+  }
+
+  /**
+   * kubeadm creates these files again, but cannot if the CA is external, and does not know what the
+   * operator changed in them.
+   */
+  private static Stream<String> forRestoreByHand(NodeShell node, NodeRole role) {
+    return Stream.concat(
+        new CertificatePlaces(NodeFiles.on(node))
+            .of(role).stream()
+                .filter(place -> place.kind() == Kind.LEAF || place.kind() == Kind.KUBECONFIG)
+                .map(CertificatePlace::file)
+                .flatMap(file -> Stream.of(file, file.replaceFirst("\\.crt$", ".key")))
+                .distinct(),
+        Stream.of(KubeadmFiles.KUBELET_CONFIGURATION, KubeadmFiles.KUBELET_FLAGS));
   }
 
   private static boolean hasExternalEtcd(Map<String, byte[]> configuration) {

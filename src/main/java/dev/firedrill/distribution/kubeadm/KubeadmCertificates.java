@@ -166,19 +166,70 @@ final class KubeadmCertificates implements Certificates {
     RequiredCommand.run(node, RequiredCommand.move(whole, file));
   }
 
-  /** The certificate of the API server stands for all that kubeadm renews. */
   @Override
-  public Optional<UpgradeConflict> shortenedByUpgrade(NodeCertificate certificate, Instant now) {
-    return Optional.of(certificate)
-        .filter(each -> each.name().equals("apiserver") && each.left(now).toDays() > 366)
-        .map(
-            each ->
-                new UpgradeConflict(
-                    each.file(),
-                    "a renewal that extends the validity",
-                    "it expires %s, but kubeadm renews certificates for one year by default"
-                        .formatted(each.notAfter()),
-                    Optional.of(
-                        "to keep a longer time, set certificateValidityPeriod in the ConfigMap kubeadm-config")));
+  public List<UpgradeConflict> changedByUpgrade(
+      NodeShell node, List<NodeCertificate> inUse, Instant now) {
+    return new RenewalByUpgrade(node, inUse).conflicts(now);
+  }
+
+  /**
+   * What a control plane node loses when {@code kubeadm upgrade} renews its certificates.
+   *
+   * @param node the node
+   * @param inUse its certificates
+   */
+  private record RenewalByUpgrade(NodeShell node, List<NodeCertificate> inUse) {
+
+    /** kubeadm renews only the files with its own names. */
+    private static final String RENEWED =
+        ".*/(apiserver(-etcd-client|-kubelet-client)?|front-proxy-client|etcd/(server|peer|healthcheck-client))\\.crt"
+            + "|.*/(admin|super-admin|controller-manager|scheduler)\\.conf";
+
+    List<UpgradeConflict> conflicts(Instant now) {
+      List<CertificatePlace> places =
+          new CertificatePlaces(NodeFiles.on(node)).of(NodeRole.CONTROL_PLANE);
+      return Stream.concat(
+              shortened(now).stream(),
+              places.stream()
+                  .filter(place -> place.file().matches(RENEWED))
+                  .flatMap(place -> otherIssuer(place).stream()))
+          .toList();
+    }
+
+    /** The certificate of the API server stands for all that kubeadm renews. */
+    private Optional<UpgradeConflict> shortened(Instant now) {
+      return inUse.stream()
+          .filter(each -> each.name().equals("apiserver") && each.left(now).toDays() > 366)
+          .findFirst()
+          .map(
+              each ->
+                  new UpgradeConflict(
+                      each.file(),
+                      "a renewal that extends the validity",
+                      "it expires %s, but kubeadm renews certificates for one year by default"
+                          .formatted(each.notAfter()),
+                      Optional.of(
+                          "to keep a longer time, set certificateValidityPeriod in the ConfigMap kubeadm-config")));
+    }
+
+    private Optional<UpgradeConflict> otherIssuer(CertificatePlace place) {
+      Optional<String> authority = first(place.authority() + ".crt").map(NodeCertificate::subject);
+      return first(place.file())
+          .filter(each -> authority.isPresent() && !authority.get().equals(each.issuer()))
+          .filter(each -> RequiredCommand.exists(node, place.authority() + ".key"))
+          .map(
+              each ->
+                  new UpgradeConflict(
+                      each.file(),
+                      "the same issuer after the upgrade",
+                      "its issuer is %s, but kubeadm replaces it by a certificate of %s"
+                          .formatted(each.issuer(), authority.orElseThrow()),
+                      Optional.of(
+                          "if clients need this issuer, copy the certificate and its key back after the upgrade; \"firedrill extract-backup\" gets them from its backup")));
+    }
+
+    private Optional<NodeCertificate> first(String file) {
+      return inUse.stream().filter(each -> each.file().equals(file)).findFirst();
+    }
   }
 }

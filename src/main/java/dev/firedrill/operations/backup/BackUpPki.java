@@ -47,6 +47,8 @@ public record BackUpPki() implements Operation {
             context.backups().protection(),
             elsewhere.isEmpty()
                 ? ""
-                : "; the CA is external, so back up its key where it is kept: " + elsewhere);
+                : "; the CA is external, so back up its key where it is kept: "
+                    + elsewhere
+                    + "; the certificates that it issued are part of the configuration");
   }
 }

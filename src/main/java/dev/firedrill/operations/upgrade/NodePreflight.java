@@ -1,6 +1,8 @@
 package dev.firedrill.operations.upgrade;
 
+import dev.firedrill.distribution.Certificates;
 import dev.firedrill.distribution.NodeCertificate;
+import dev.firedrill.distribution.UpgradeConflict;
 import dev.firedrill.model.Machine;
 import dev.firedrill.model.NodeRole;
 import dev.firedrill.operations.backup.MachinePki;
@@ -13,6 +15,7 @@ import dev.firedrill.operations.core.OperationContext;
 import dev.firedrill.operations.node.KubeProxySync;
 import dev.firedrill.ports.Command;
 import dev.firedrill.ports.CommandResult;
+import dev.firedrill.ports.NodeShell;
 import dev.firedrill.wait.Condition;
 import dev.firedrill.wait.WaitTimeout;
 import io.fabric8.kubernetes.api.model.Node;
@@ -146,22 +149,15 @@ final class NodePreflight {
 
   private void certificates(Machine machine) {
     Instant needed = context.now().plus(VALIDITY);
-    for (NodeCertificate certificate :
-        context
-            .distribution()
-            .certificates()
-            .inUse(context.shell(machine.name()), machine.role())) {
-      validity(machine, certificate, needed);
-      context
-          .distribution()
-          .certificates()
-          .shortenedByUpgrade(certificate, context.now())
-          .ifPresent(
-              found ->
-                  checks.conflict(
-                      "validity after the renewal",
-                      found.object() + " on node " + machine.name(),
-                      found));
+    NodeShell shell = context.shell(machine.name());
+    Certificates certificates = context.distribution().certificates();
+    List<NodeCertificate> inUse = certificates.inUse(shell, machine.role());
+    inUse.forEach(certificate -> validity(machine, certificate, needed));
+    if (machine.role() == NodeRole.CONTROL_PLANE) {
+      for (UpgradeConflict found : certificates.changedByUpgrade(shell, inUse, context.now())) {
+        checks.conflict(
+            "certificates after the renewal", found.object() + " on node " + machine.name(), found);
+      }
     }
   }
 

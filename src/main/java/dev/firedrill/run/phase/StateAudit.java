@@ -101,7 +101,9 @@ final class StateAudit {
             : "have different minor versions: %s; upgrade all of them".formatted(nodes));
   }
 
-  /** The limit, and the step that renews the certificate. */
+  /**
+   * The limit, and the step that renews the certificate. No step renews the files of the operator.
+   */
   private String renewal(CertificateReport.Entry late) {
     NodeName node = new NodeName(late.node());
     NodeRole role = context.cluster().topology().machine(node).role();
@@ -116,11 +118,11 @@ final class StateAudit {
                       case AGENT_CLIENT, AGENT_SERVING -> "renew-kubelet-certificate";
                       case LEAF, KUBECONFIG, SELF_RENEWED -> "renew-certificates";
                     })
-            .orElse("renew-certificates");
+            .orElse("");
     return "; at least %d d are required%s"
         .formatted(
             CERTIFICATE_LEFT.toDays(),
-            context.distribution().notApplicable().containsKey(step)
+            step.isEmpty() || context.distribution().notApplicable().containsKey(step)
                 ? ""
                 : ", and the step %s renews it".formatted(step));
   }
