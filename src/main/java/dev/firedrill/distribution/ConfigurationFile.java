@@ -49,17 +49,22 @@ public final class ConfigurationFile {
   /** The settings in the files that the flags {@code config} and {@code config-dir} name. */
   public static Stream<ComponentSettings> namedBy(
       String program, Map<String, String> flags, NodeShell node) {
-    return Stream.concat(
-            Stream.ofNullable(flags.get("config")),
-            Stream.ofNullable(flags.get("config-dir"))
-                .filter(folder -> !folder.isEmpty())
-                .flatMap(folder -> RequiredCommand.list(node, folder, ".*\\.conf")))
-        .filter(file -> RequiredCommand.isFile(node, file))
+    return files(flags, node)
         .map(
             file ->
                 settings(
                     program,
                     file + " on node " + node.node(),
                     new String(node.read(file), StandardCharsets.UTF_8)));
+  }
+
+  /** The existing files that the flags {@code config} and {@code config-dir} name. */
+  public static Stream<String> files(Map<String, String> flags, NodeShell node) {
+    return Stream.concat(
+            Stream.ofNullable(flags.get("config")),
+            Stream.ofNullable(flags.get("config-dir"))
+                .filter(folder -> !folder.isEmpty())
+                .flatMap(folder -> RequiredCommand.list(node, folder, ".*\\.conf")))
+        .filter(file -> RequiredCommand.isFile(node, file));
   }
 }

@@ -45,6 +45,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -302,5 +303,28 @@ class CustomizedClusterTest {
         .containsEntry(pki + "etcd/healthcheck-client.crt", other)
         .containsKeys(
             pki + "etcd/peer.key", "/etc/kubernetes/admin.conf", "/var/lib/kubelet/config.yaml");
+  }
+
+  @Test
+  void a_backup_has_the_files_of_the_kubelet_and_preflight_names_an_ending_certificate() {
+    String pki = "/etc/kubernetes/pki/";
+    String ending =
+        new CertificateReissue(shell().read(pki + "ca.crt"), shell().read(pki + "ca.key"))
+            .of(
+                shell().read(pki + "apiserver.crt"),
+                context.now(),
+                context.now().plus(Duration.ofDays(19)));
+    Map<String, String> files =
+        Map.of(
+            "/etc/default/kubelet", "KUBELET_EXTRA_ARGS=--config-dir=/etc/kubelet.d",
+            "/etc/kubelet.d/10-own.conf", "tlsCertFile: /etc/ssl/node.crt",
+            "/etc/ssl/node.crt", ending);
+    files.forEach((path, text) -> shell().write(path, text.getBytes(US_ASCII), "0600"));
+    assertThat(
+            context.distribution().backup().configuration(shell(), NodeRole.CONTROL_PLANE).keySet())
+        .containsAll(files.keySet());
+    Preflight preflight = new Preflight(VERSION, VERSION, Preflight.ANY_BACKUP, DrainOptions.NONE);
+    assertThatThrownBy(() -> preflight.run(context))
+        .hasMessageContaining("these certificates end: kubelet-serving");
   }
 }

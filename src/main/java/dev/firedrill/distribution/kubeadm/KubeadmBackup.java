@@ -107,7 +107,8 @@ final class KubeadmBackup implements Backup {
   @Override
   public SortedMap<String, byte[]> configuration(NodeShell controlPlane, NodeRole role) {
     SortedMap<String, byte[]> files = new TreeMap<>();
-    forRestoreByHand(controlPlane, role).forEach(path -> add(controlPlane, path, files));
+    leafCertificates(controlPlane, role).forEach(path -> add(controlPlane, path, files));
+    files.putAll(KubeadmSettings.kubeletFiles(controlPlane));
     if (role == NodeRole.ETCD) {
       add(controlPlane, ETCD_MANIFEST, files);
       return files;
@@ -124,19 +125,14 @@ final class KubeadmBackup implements Backup {
     return files;
   }
 
-  /**
-   * kubeadm creates these files again, but cannot if the CA is external, and does not know what the
-   * operator changed in them.
-   */
-  private static Stream<String> forRestoreByHand(NodeShell node, NodeRole role) {
-    return Stream.concat(
-        new CertificatePlaces(NodeFiles.on(node))
-            .of(role).stream()
-                .filter(place -> place.kind() == Kind.LEAF || place.kind() == Kind.KUBECONFIG)
-                .map(CertificatePlace::file)
-                .flatMap(file -> Stream.of(file, file.replaceFirst("\\.crt$", ".key")))
-                .distinct(),
-        Stream.of(KubeadmFiles.KUBELET_CONFIGURATION, KubeadmFiles.KUBELET_FLAGS));
+  /** With their keys. kubeadm cannot create them again if another CA issued them. */
+  private static Stream<String> leafCertificates(NodeShell node, NodeRole role) {
+    return new CertificatePlaces(NodeFiles.on(node))
+        .of(role).stream()
+            .filter(place -> place.kind() == Kind.LEAF || place.kind() == Kind.KUBECONFIG)
+            .map(CertificatePlace::file)
+            .flatMap(file -> Stream.of(file, file.replaceFirst("\\.crt$", ".key")))
+            .distinct();
   }
 
   private static boolean hasExternalEtcd(Map<String, byte[]> configuration) {

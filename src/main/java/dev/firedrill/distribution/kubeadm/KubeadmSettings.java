@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.commandline.SystemdUnit;
 import dev.firedrill.distribution.ConfigurationFile;
+import dev.firedrill.distribution.ReferencedFiles;
 import dev.firedrill.model.NodeRole;
 import dev.firedrill.ports.NodeShell;
 import dev.firedrill.release.ComponentSettings;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -70,6 +72,28 @@ final class KubeadmSettings {
     all.putIfAbsent("config", KubeadmFiles.KUBELET_CONFIGURATION);
     ConfigurationFile.namedBy("kubelet", all, node).forEach(found::add);
     return found;
+  }
+
+  /** The files of the kubelet's service and settings, and the files that these name, by path. */
+  static Map<String, byte[]> kubeletFiles(NodeShell node) {
+    List<ComponentSettings> sources = kubelet(node);
+    Map<String, String> flags = new HashMap<>(Map.of("config", KubeadmFiles.KUBELET_CONFIGURATION));
+    sources.forEach(source -> flags.putAll(source.values()));
+    Stream<String> named =
+        sources.stream()
+            .flatMap(source -> source.values().entrySet().stream())
+            .filter(
+                each -> ReferencedFiles.isInput(each.getKey()) || each.getKey().endsWith("File"))
+            .map(Map.Entry::getValue)
+            .filter(path -> path.startsWith("/"));
+    return ReferencedFiles.read(
+        Stream.of(
+                SystemdUnit.on(node, "kubelet").files().stream(),
+                KUBELET_FLAGS.stream(),
+                ConfigurationFile.files(flags, node),
+                named.sorted())
+            .flatMap(Function.identity()),
+        ReferencedFiles.on(node));
   }
 
   /**

@@ -35,6 +35,8 @@ final class NodePreflight {
   /** Enough time for the upgrade and for checks after it. */
   private static final Duration VALIDITY = Duration.ofDays(1);
 
+  private static final int SOON_DAYS = 30;
+
   /** Space for the images and programs of a release and for a copy of the etcd data. */
   private static final long DISK_BYTES = 2L << 30;
 
@@ -153,11 +155,32 @@ final class NodePreflight {
     Certificates certificates = context.distribution().certificates();
     List<NodeCertificate> inUse = certificates.inUse(shell, machine.role());
     inUse.forEach(certificate -> validity(machine, certificate, needed));
+    endingSoon(machine, inUse, needed);
     if (machine.role() == NodeRole.CONTROL_PLANE) {
       for (UpgradeConflict found : certificates.changedByUpgrade(shell, inUse, context.now())) {
         checks.conflict(
             "certificates after the renewal", found.object() + " on node " + machine.name(), found);
       }
+    }
+  }
+
+  private void endingSoon(Machine machine, List<NodeCertificate> inUse, Instant needed) {
+    List<String> names =
+        inUse.stream()
+            .filter(each -> each.notAfter().isAfter(needed))
+            .filter(each -> each.left(context.now()).toDays() < SOON_DAYS)
+            .map(NodeCertificate::name)
+            .distinct()
+            .toList();
+    if (!names.isEmpty()) {
+      checks.advise(
+          "certificate validity",
+          "node " + machine.name(),
+          false,
+          "at least %d days".formatted(SOON_DAYS),
+          "within %d days, these certificates end: %s"
+              .formatted(SOON_DAYS, String.join(", ", names)),
+          "run \"firedrill certificates\" afterwards; an upgrade renews neither CAs nor your own files");
     }
   }
 
