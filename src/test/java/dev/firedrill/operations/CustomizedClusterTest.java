@@ -327,4 +327,25 @@ class CustomizedClusterTest {
     assertThatThrownBy(() -> preflight.run(context))
         .hasMessageContaining("these certificates end: kubelet-serving");
   }
+
+  @Test
+  void a_backup_has_the_configuration_that_an_own_static_pod_mounts() {
+    String pod =
+        """
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: haproxy, namespace: kube-system}
+        spec:
+          containers: [{name: haproxy, image: haproxy}]
+          volumes:
+            - {name: settings, hostPath: {path: /etc/haproxy/haproxy.cfg, type: File}}
+            - {name: log, hostPath: {path: /var/log/haproxy.log, type: File}}
+        """;
+    shell().write("/etc/haproxy/haproxy.cfg", "global".getBytes(US_ASCII), "0644");
+    shell().write("/var/log/haproxy.log", "started".getBytes(US_ASCII), "0644");
+    shell().write(MANIFESTS + "haproxy.yaml", pod.getBytes(US_ASCII), "0600");
+    assertThat(context.distribution().backup().configuration(shell(), NodeRole.CONTROL_PLANE))
+        .containsKeys(MANIFESTS + "haproxy.yaml", "/etc/haproxy/haproxy.cfg")
+        .doesNotContainKey("/var/log/haproxy.log");
+  }
 }

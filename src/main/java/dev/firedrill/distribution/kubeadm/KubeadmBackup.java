@@ -6,6 +6,7 @@ import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.distribution.Backup;
 import dev.firedrill.distribution.CertificatePlace;
 import dev.firedrill.distribution.CertificatePlace.Kind;
+import dev.firedrill.distribution.ReferencedFiles;
 import dev.firedrill.distribution.Snapshot;
 import dev.firedrill.model.NodeRole;
 import dev.firedrill.model.Sha256;
@@ -121,7 +122,14 @@ final class KubeadmBackup implements Backup {
         .filter(files::containsKey)
         .map(path -> StaticPod.parse(path, files.get(path)))
         .forEach(pod -> files.putAll(NamedFiles.on(controlPlane, pod)));
-    StaticPod.othersOn(controlPlane).forEach(path -> add(controlPlane, path, files));
+    // A static pod can also mount logs and data, which are no configuration.
+    files.putAll(
+        ReferencedFiles.read(
+            StaticPod.othersOn(controlPlane).stream(),
+            path ->
+                Optional.of(path)
+                    .filter(file -> file.startsWith("/etc/"))
+                    .flatMap(ReferencedFiles.on(controlPlane))));
     return files;
   }
 
