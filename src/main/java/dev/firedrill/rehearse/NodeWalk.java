@@ -243,7 +243,10 @@ final class NodeWalk {
           new Condition<>(
               "started",
               "the pods without an obstacle",
-              () -> Poll.when(starting().isEmpty(), () -> "not in " + starting())),
+              () -> {
+                List<String> starting = starting();
+                return Poll.when(starting.isEmpty(), () -> "not in " + starting);
+              }),
           STARTING_LIMIT);
     } catch (WaitTimeout stuck) {
       neverStarting.addAll(starting());

@@ -92,6 +92,13 @@ class CustomizedClusterTest {
     shell().write(file, before.replace(old, changed).getBytes(UTF_8), "0600");
   }
 
+  /** A certificate of the PKI folder, signed again by the CA of the cluster. */
+  private String reissued(String file, Duration validity) {
+    String pki = "/etc/kubernetes/pki/";
+    return new CertificateReissue(shell().read(pki + "ca.crt"), shell().read(pki + "ca.key"))
+        .of(shell().read(pki + file), context.now(), context.now().plus(validity));
+  }
+
   private void move(String from, String to) {
     RequiredCommand.run(shell(), RequiredCommand.move(from, to));
   }
@@ -217,12 +224,7 @@ class CustomizedClusterTest {
     // The worker has not joined, so preflight fails.
     assertThatThrownBy(() -> preflight.run(context))
         .hasMessageNotContaining("certificateValidityPeriod");
-    String longer =
-        new CertificateReissue(shell().read(pki + "ca.crt"), shell().read(pki + "ca.key"))
-            .of(
-                shell().read(pki + "apiserver.crt"),
-                context.now(),
-                context.now().plus(Duration.ofDays(3000)));
+    String longer = reissued("apiserver.crt", Duration.ofDays(3000));
     shell().write(pki + "apiserver.crt", longer.getBytes(US_ASCII), "0644");
     assertThatThrownBy(() -> preflight.run(context))
         .hasMessageContaining("certificateValidityPeriod");
@@ -249,9 +251,7 @@ class CustomizedClusterTest {
   void an_ending_ca_fails_the_preflight_in_a_chain_and_only_alerts_in_a_bundle() {
     String pki = "/etc/kubernetes/pki/";
     String file = pki + "own.pem";
-    String ending =
-        new CertificateReissue(shell().read(pki + "ca.crt"), shell().read(pki + "ca.key"))
-            .of(shell().read(pki + "ca.crt"), context.now(), context.now().plusSeconds(3600));
+    String ending = reissued("ca.crt", Duration.ofHours(1));
     String chain = new String(shell().read(pki + "apiserver.crt"), US_ASCII) + ending;
     shell().write(file, chain.getBytes(US_ASCII), "0600");
     String port = "--secure-port=6443";
@@ -307,13 +307,7 @@ class CustomizedClusterTest {
 
   @Test
   void a_backup_has_the_files_of_the_kubelet_and_preflight_names_an_ending_certificate() {
-    String pki = "/etc/kubernetes/pki/";
-    String ending =
-        new CertificateReissue(shell().read(pki + "ca.crt"), shell().read(pki + "ca.key"))
-            .of(
-                shell().read(pki + "apiserver.crt"),
-                context.now(),
-                context.now().plus(Duration.ofDays(19)));
+    String ending = reissued("apiserver.crt", Duration.ofDays(19));
     Map<String, String> files =
         Map.of(
             "/etc/default/kubelet", "KUBELET_EXTRA_ARGS=--config-dir=/etc/kubelet.d",
