@@ -29,7 +29,7 @@ final class DryRun {
       return;
     }
     output.line(
-        "%s on cluster %s (%d machines) at %s; nothing is started"
+        "the plan %s for cluster %s (%d machines) at %s; nothing is started"
             .formatted(
                 plan.scenario().name(),
                 plan.scenario().topology().name(),

@@ -4,6 +4,8 @@ import dev.firedrill.ports.Command;
 import dev.firedrill.ports.CommandResult;
 import dev.firedrill.ports.NodeShell;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -116,5 +118,17 @@ public final class RequiredCommand {
         .filter(name -> name.matches(names))
         .sorted()
         .map(name -> folder + "/" + name);
+  }
+
+  /**
+   * The regular files in a folder and its subfolders, sorted; none if the folder is missing. Links
+   * are followed.
+   *
+   * @param tests further tests of {@code find}, for example {@code -size -9k}
+   */
+  public static Stream<String> below(NodeShell node, String folder, String... tests) {
+    List<String> find = new ArrayList<>(List.of("find", "-L", folder, "-type", "f"));
+    find.addAll(List.of(tests));
+    return node.run(Command.of(find)).stdout().lines().sorted();
   }
 }

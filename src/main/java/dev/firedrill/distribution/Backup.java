@@ -58,6 +58,11 @@ public interface Backup {
    */
   SortedMap<String, byte[]> configuration(NodeShell controlPlane, NodeRole role);
 
+  /** The paths that the manifests in such a configuration mount, and that it does not contain. */
+  default List<String> notSaved(Map<String, byte[]> configuration) {
+    return List.of();
+  }
+
   /** The files missing from such a configuration, including those that its manifests name. */
   List<String> missingFrom(Map<String, byte[]> configuration, NodeRole role);
 

@@ -1,5 +1,8 @@
 package dev.firedrill.distribution;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -32,15 +35,19 @@ public record CertificatePlace(String name, String file, String authority, Kind 
     SELF_RENEWED
   }
 
-  /** The files among these that can have a certificate of the operator. */
-  public static Stream<CertificatePlace> among(Stream<String> files) {
-    return files
-        .distinct()
-        .filter(file -> !file.matches(".*\\.(ya?ml|json|conf|key|csv)"))
-        .map(
-            file ->
-                new CertificatePlace(
-                    file.substring(file.lastIndexOf('/') + 1), file, "", Kind.LEAF));
+  /** The files among these that can have a certificate of the operator, by their contents. */
+  public static Stream<CertificatePlace> among(Map<String, byte[]> files) {
+    return files.keySet().stream()
+        .flatMap(
+            file -> {
+              String name = file.substring(file.lastIndexOf('/') + 1);
+              if (new String(files.get(file), US_ASCII).contains("client-certificate-data")) {
+                return Stream.of(new CertificatePlace(name, file, "", Kind.KUBECONFIG));
+              }
+              return name.matches(".*\\.(ya?ml|json|conf)")
+                  ? Stream.empty()
+                  : Stream.of(new CertificatePlace(name, file, "", Kind.LEAF));
+            });
   }
 
   /** False if the server renews the certificate automatically. */

@@ -46,6 +46,11 @@ public final class ReferencedFiles {
         Optional.of(path).filter(file -> RequiredCommand.isFile(node, file)).map(node::read);
   }
 
+  /** The same, without the files of private keys and tokens. */
+  public static Function<String, Optional<byte[]>> withoutKeys(NodeShell node) {
+    return path -> path.matches(".*\\.(key|csv)") ? Optional.empty() : on(node).apply(path);
+  }
+
   private static void follow(
       Path file, Function<String, Optional<byte[]>> read, Map<String, byte[]> found) {
     String path = file.normalize().toString();

@@ -41,6 +41,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
@@ -248,6 +249,30 @@ class CustomizedClusterTest {
   }
 
   @Test
+  void the_client_certificates_of_webhooks_are_listed() {
+    String pki = "/etc/kubernetes/pki/";
+    byte[] ending = reissued("front-proxy-client.crt", Duration.ofDays(9)).getBytes(US_ASCII);
+    String inline = "client-certificate-data: " + Base64.getEncoder().encodeToString(ending);
+    shell().write(pki + "hook.crt", ending, "0600");
+    String port = "--secure-port=6443";
+    Map.of("audit", "client-certificate: hook.crt", "authorization", inline)
+        .forEach(
+            (hook, user) -> {
+              String file = pki + hook + ".conf";
+              shell()
+                  .write(file, "users: [{user: {%s}}]".formatted(user).getBytes(US_ASCII), "0600");
+              replace(
+                  MANIFESTS + "kube-apiserver.yaml",
+                  port,
+                  "%s\n    - --%s-webhook-config-file=%s".formatted(port, hook, file));
+            });
+    pass(Duration.ofMinutes(1));
+    assertThat(CertificateReport.of(context, Duration.ofDays(30)).alerts())
+        .extracting(CertificateReport.Entry::file)
+        .containsExactlyInAnyOrder(pki + "hook.crt", pki + "authorization.conf");
+  }
+
+  @Test
   void an_ending_ca_fails_the_preflight_in_a_chain_and_only_alerts_in_a_bundle() {
     String pki = "/etc/kubernetes/pki/";
     String file = pki + "own.pem";
@@ -271,18 +296,22 @@ class CustomizedClusterTest {
   }
 
   @Test
-  void an_upgrade_does_not_limit_the_memory_of_coredns_again() {
+  void an_upgrade_does_not_add_removed_fields_of_coredns_again() {
     Resource<Deployment> dns =
         client().apps().deployments().inNamespace("kube-system").withName("coredns");
     dns.patch(
         PatchContext.of(PatchType.JSON),
-        "[{\"op\": \"remove\", \"path\": \"/spec/template/spec/containers/0/resources/limits\"}]");
+        """
+        [{"op": "remove", "path": "/spec/template/spec/containers/0/resources/limits"},
+         {"op": "remove", "path": "/spec/template/spec/affinity"}]""");
     Version to = Version.parse("v1.37.3");
     new LoadImages(to).run(context);
     new UpgradeFirstControlPlane(NODE, to).run(context);
     Container container = dns.get().getSpec().getTemplate().getSpec().getContainers().get(0);
     assertThat(container.getImage()).endsWith("v1.14.6");
     assertThat(container.getResources().getLimits()).isEmpty();
+    assertThat(container.getReadinessProbe()).isNotNull();
+    assertThat(Serialization.asYaml(dns.get().getSpec())).doesNotContain("podAntiAffinity");
     assertThat(container.getResources().getRequests()).containsKey("memory");
   }
 
@@ -332,14 +361,20 @@ class CustomizedClusterTest {
         spec:
           containers: [{name: haproxy, image: haproxy}]
           volumes:
-            - {name: settings, hostPath: {path: /etc/haproxy/haproxy.cfg, type: File}}
+            - {name: settings, hostPath: {path: /etc/haproxy/}}
             - {name: log, hostPath: {path: /var/log/haproxy.log, type: File}}
         """;
     shell().write("/etc/haproxy/haproxy.cfg", "global".getBytes(US_ASCII), "0644");
     shell().write("/var/log/haproxy.log", "started".getBytes(US_ASCII), "0644");
     shell().write(MANIFESTS + "haproxy.yaml", pod.getBytes(US_ASCII), "0600");
+    shell().write("/etc/containerd/config.toml", "version = 3".getBytes(US_ASCII), "0644");
+    shell().write("/etc/kubernetes/my patches/etcd.yaml~", "{}".getBytes(US_ASCII), "0644");
+    shell().write("/etc/kubernetes/snapshot.db", new byte[2 << 20], "0644");
     assertThat(context.distribution().backup().configuration(shell(), NodeRole.CONTROL_PLANE))
         .containsKeys(MANIFESTS + "haproxy.yaml", "/etc/haproxy/haproxy.cfg")
-        .doesNotContainKey("/var/log/haproxy.log");
+        .containsKeys("/etc/containerd/config.toml", "/etc/kubernetes/my patches/etcd.yaml~")
+        .doesNotContainKeys("/var/log/haproxy.log", "/etc/kubernetes/snapshot.db");
+    assertThat(new BackUpConfiguration().run(context))
+        .endsWith("not saved: files of worker nodes, data of volumes, /var/log/haproxy.log");
   }
 }

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -33,9 +32,6 @@ class K3sBackup implements Backup {
   private static final String NAME = "snapshot";
   private static final String REFUSED = "Internal error occurred: etcd-snapshot error";
   private static final String SERVICE_KEY = "/service.key";
-
-  /** Ends a loop of links. */
-  private static final int DEPTH = 9;
 
   private final Flavor flavor;
 
@@ -140,27 +136,17 @@ class K3sBackup implements Backup {
     options.named().forEach(paths::add);
     SortedMap<String, byte[]> found =
         new TreeMap<>(ReferencedFiles.read(paths.stream(), ReferencedFiles.on(controlPlane)));
-    Stream.of(
-            below(controlPlane, files.server() + "/manifests", DEPTH),
-            below(controlPlane, files.server() + "/static", DEPTH),
-            below(controlPlane, files.agent() + "/pod-manifests", DEPTH),
-            RequiredCommand.list(controlPlane, files.agent() + "/etc/containerd", ".*\\.tmpl")
-                .filter(path -> RequiredCommand.isFile(controlPlane, path)))
-        .flatMap(Function.identity())
+    // k3s also applies the manifests in subfolders, and follows links.
+    Stream.concat(
+            Stream.of(
+                    files.server() + "/manifests",
+                    files.server() + "/static",
+                    files.agent() + "/pod-manifests")
+                .flatMap(folder -> RequiredCommand.below(controlPlane, folder)),
+            RequiredCommand.below(controlPlane, files.agent() + "/etc/containerd")
+                .filter(path -> path.endsWith(".tmpl")))
         .forEach(path -> found.put(path, controlPlane.read(path)));
     return found;
-  }
-
-  /** The files in a folder. k3s also applies the manifests in subfolders, and follows links. */
-  private static Stream<String> below(NodeShell node, String folder, int depth) {
-    return depth == 0
-        ? Stream.empty()
-        : RequiredCommand.list(node, folder, "[^/]+")
-            .flatMap(
-                path ->
-                    RequiredCommand.isFile(node, path)
-                        ? Stream.of(path)
-                        : below(node, path, depth - 1));
   }
 
   @Override

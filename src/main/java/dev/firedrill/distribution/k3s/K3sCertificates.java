@@ -7,6 +7,7 @@ import dev.firedrill.distribution.CertificateFiles;
 import dev.firedrill.distribution.CertificatePlace;
 import dev.firedrill.distribution.Certificates;
 import dev.firedrill.distribution.NodeCertificate;
+import dev.firedrill.distribution.ReferencedFiles;
 import dev.firedrill.model.NodeRole;
 import dev.firedrill.ports.CommandResult;
 import dev.firedrill.ports.NodeShell;
@@ -48,7 +49,10 @@ record K3sCertificates(Flavor flavor) implements Certificates {
           "no such folder",
           "write the folder that " + flavor + " uses as \"data-dir\" into " + flavor.config());
     }
-    List<CertificatePlace> named = CertificatePlace.among(options.inputs(role)).toList();
+    List<CertificatePlace> named =
+        CertificatePlace.among(
+                ReferencedFiles.read(options.inputs(role), ReferencedFiles.withoutKeys(node)))
+            .toList();
     return Stream.concat(
             CertificateFiles.inUse(node, K3sPlaces.of(paths, role), named).stream(),
             K3sPlaces.served(flavor, role).stream().flatMap(served -> served.on(node).stream()))

@@ -1,5 +1,6 @@
 package dev.firedrill.distribution.kubeadm;
 
+import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -114,9 +115,11 @@ final class AddOnSettings {
         copy(entry.path("fieldsV1"), old, now);
       }
     }
-    if (ManualFields.lacksMemoryLimit(old)) {
-      JsonNode resources = ManualFields.coreDns(old).orElseThrow().get("resources");
-      ManualFields.coreDns(now).ifPresent(container -> container.set("resources", resources));
+    for (String field : ManualFields.removed(old)) {
+      JsonPointer pointer = ManualFields.pointer(now, field);
+      if (now.at(pointer.head()) instanceof ObjectNode parent) {
+        parent.remove(pointer.last().getMatchingProperty());
+      }
     }
     if (old.has("imagePullSecrets")) {
       now.set("imagePullSecrets", old.get("imagePullSecrets"));

@@ -2,10 +2,12 @@ package dev.firedrill.distribution.kubeadm;
 
 import dev.firedrill.distribution.CertificatePlace;
 import dev.firedrill.distribution.CertificatePlace.Kind;
+import dev.firedrill.distribution.ReferencedFiles;
 import dev.firedrill.model.NodeRole;
 import dev.firedrill.ports.NodeShell;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -133,14 +135,14 @@ record CertificatePlaces(NodeFiles files) {
   }
 
   /**
-   * The files of the operator's own flags, for example SNI certificates. Some contain no
-   * certificate.
+   * The files of the operator's own flags and the files that these name, for example SNI
+   * certificates and the kubeconfigs of webhooks. Some contain no certificate.
    */
   List<CertificatePlace> additional(NodeShell node) {
-    return CertificatePlace.among(
-            SavedSettings.PROGRAMS.stream()
-                .flatMap(program -> StaticPod.find(node, program).stream())
-                .flatMap(NamedFiles::of))
-        .toList();
+    Map<String, byte[]> named = new LinkedHashMap<>();
+    SavedSettings.PROGRAMS.stream()
+        .flatMap(program -> StaticPod.find(node, program).stream())
+        .forEach(pod -> named.putAll(NamedFiles.read(pod, ReferencedFiles.withoutKeys(node))));
+    return CertificatePlace.among(named).toList();
   }
 }

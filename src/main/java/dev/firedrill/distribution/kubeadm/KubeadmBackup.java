@@ -6,13 +6,13 @@ import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.distribution.Backup;
 import dev.firedrill.distribution.CertificatePlace;
 import dev.firedrill.distribution.CertificatePlace.Kind;
-import dev.firedrill.distribution.ReferencedFiles;
 import dev.firedrill.distribution.Snapshot;
 import dev.firedrill.model.NodeRole;
 import dev.firedrill.model.Sha256;
 import dev.firedrill.ports.EtcdUnavailable;
 import dev.firedrill.ports.NodeShell;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +48,16 @@ final class KubeadmBackup implements Backup {
           KubeadmFiles.API_SERVER_MANIFEST,
           KubeadmFiles.MANIFESTS + "/kube-controller-manager.yaml",
           KubeadmFiles.MANIFESTS + "/kube-scheduler.yaml");
+
+  private static final List<String> FOLDERS =
+      List.of(KubeadmFiles.KUBERNETES, "/etc/containerd", "/etc/cni/net.d");
+
+  /** In bytes. Operators also keep snapshots and programs in these folders. */
+  private static final int LARGE = 1024 * 1024;
+
+  /** Logs, kubeadm's copies of etcd, and the public CAs of the operating system. */
+  private static final String NO_CONFIGURATION =
+      "/etc/.*\\.log|/etc/(kubernetes/tmp|ssl/certs|ca-certificates|pki/ca-trust)(/.*)?";
 
   @Override
   public Snapshot saveSnapshot(NodeShell controlPlane) {
@@ -110,27 +120,47 @@ final class KubeadmBackup implements Backup {
     SortedMap<String, byte[]> files = new TreeMap<>();
     leafCertificates(controlPlane, role).forEach(path -> add(controlPlane, path, files));
     files.putAll(KubeadmSettings.kubeletFiles(controlPlane));
-    if (role == NodeRole.ETCD) {
-      add(controlPlane, ETCD_MANIFEST, files);
-      return files;
+    if (role != NodeRole.ETCD) {
+      files.put(
+          CLUSTER,
+          KubeadmBootstrap.clusterConfiguration(controlPlane).getBytes(StandardCharsets.UTF_8));
     }
-    files.put(
-        CLUSTER,
-        KubeadmBootstrap.clusterConfiguration(controlPlane).getBytes(StandardCharsets.UTF_8));
-    MANIFESTS.forEach(path -> add(controlPlane, path, files));
+    FOLDERS.forEach(folder -> addBelow(controlPlane, folder, files));
     MANIFESTS.stream()
         .filter(files::containsKey)
         .map(path -> StaticPod.parse(path, files.get(path)))
         .forEach(pod -> files.putAll(NamedFiles.on(controlPlane, pod)));
-    // A static pod can also mount logs and data, which are no configuration.
-    files.putAll(
-        ReferencedFiles.read(
-            StaticPod.othersOn(controlPlane).stream(),
-            path ->
-                Optional.of(path)
-                    .filter(file -> file.startsWith("/etc/"))
-                    .flatMap(ReferencedFiles.on(controlPlane))));
+    mounted(files).stream()
+        .filter(path -> path.startsWith("/etc/"))
+        .forEach(path -> addBelow(controlPlane, path, files));
     return files;
+  }
+
+  private static void addBelow(NodeShell node, String path, Map<String, byte[]> files) {
+    RequiredCommand.below(node, path, "-size", "-" + LARGE + "c")
+        .filter(file -> !files.containsKey(file) && !file.matches(NO_CONFIGURATION))
+        .forEach(file -> add(node, file, files));
+  }
+
+  /** The paths that the operator's static pods and additional volumes mount from the node. */
+  private static List<String> mounted(Map<String, byte[]> configuration) {
+    return configuration.keySet().stream()
+        .filter(path -> MANIFESTS.contains(path) || StaticPod.isOther(path))
+        .flatMap(path -> StaticPod.operatorsVolumes(path, configuration.get(path)))
+        .filter(path -> !path.matches(NO_CONFIGURATION))
+        .distinct()
+        .toList();
+  }
+
+  @Override
+  public List<String> notSaved(Map<String, byte[]> configuration) {
+    return mounted(configuration).stream()
+        .filter(
+            path ->
+                !path.startsWith("/etc/")
+                    || configuration.keySet().stream()
+                        .noneMatch(file -> Path.of(file).startsWith(path)))
+        .toList();
   }
 
   /** With their keys. kubeadm cannot create them again if another CA issued them. */

@@ -1,5 +1,6 @@
 package dev.firedrill.distribution.kubeadm;
 
+import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -37,6 +38,26 @@ final class ManualFields {
   /** The fields that kubeadm keeps or upgrades itself. */
   static final Set<String> LEFT_TO_KUBEADM =
       Set.of(".", "status", "replicas", "name", "image", "config.conf", "kubelet");
+
+  /**
+   * The optional fields that each kubeadm from 1.29 to 1.37 writes ({@code phases/addons}). The API
+   * server does not record who removed a field.
+   */
+  private static final Map<String, List<String>> REMOVABLE =
+      Map.of(
+          "Deployment coredns",
+          List.of(
+              "/affinity/podAntiAffinity",
+              "/nodeSelector",
+              "/tolerations",
+              "/priorityClassName",
+              "/coredns/resources/limits/memory",
+              "/coredns/resources/requests",
+              "/coredns/livenessProbe",
+              "/coredns/readinessProbe",
+              "/coredns/securityContext"),
+          "DaemonSet kube-proxy",
+          List.of("/nodeSelector", "/tolerations", "/priorityClassName"));
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String KEPT = "the same settings after the upgrade";
@@ -142,28 +163,33 @@ final class ManualFields {
     if (addOn instanceof ServiceAccount account && !account.getImagePullSecrets().isEmpty()) {
       fields.add("imagePullSecrets");
     }
-    if (lacksMemoryLimit(JSON.valueToTree(addOn))) {
-      fields.add("resources");
-    }
+    removed(JSON.valueToTree(addOn))
+        .forEach(
+            field ->
+                fields.add("removed " + field.replaceFirst("^(/coredns)?/", "").replace('/', '.')));
     fields.removeAll(LEFT_TO_KUBEADM);
     return fields;
   }
 
-  /** kubeadm limits the memory of CoreDNS. The API server does not record who removed a field. */
-  static boolean lacksMemoryLimit(JsonNode addOn) {
-    return coreDns(addOn)
-        .filter(each -> each.at("/resources/limits/memory").isMissingNode())
-        .isPresent();
+  /** The fields that an operator removed. */
+  static List<String> removed(JsonNode addOn) {
+    String name = addOn.path("kind").asText() + " " + addOn.at("/metadata/name").asText();
+    return REMOVABLE.getOrDefault(name, List.of()).stream()
+        .filter(field -> addOn.at(pointer(addOn, field)).isMissingNode())
+        .toList();
   }
 
-  /** The container of CoreDNS, if this object has it. */
-  static Optional<ObjectNode> coreDns(JsonNode addOn) {
-    return addOn
-        .at("/spec/template/spec/containers")
-        .valueStream()
-        .filter(each -> each.path("name").asText().equals("coredns"))
-        .map(ObjectNode.class::cast)
-        .findFirst();
+  /** Where such a field is in this object. A sidecar can be the first container. */
+  static JsonPointer pointer(JsonNode addOn, String field) {
+    String pod = "/spec/template/spec";
+    int container =
+        addOn
+            .at(pod + "/containers")
+            .valueStream()
+            .map(each -> each.path("name").asText())
+            .toList()
+            .indexOf("coredns");
+    return JsonPointer.compile(pod + field.replaceFirst("^/coredns", "/containers/" + container));
   }
 
   static Optional<UpgradeConflict> in(HasMetadata addOn) {

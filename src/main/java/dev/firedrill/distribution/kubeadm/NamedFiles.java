@@ -18,12 +18,7 @@ final class NamedFiles {
 
   private NamedFiles() {}
 
-  /** The files that flags name, as paths on the node. */
-  static Stream<String> of(StaticPod pod) {
-    return inContainer(pod).map(pod::onNode).distinct();
-  }
-
-  /** Those that the components of the node need from its disk, and that are not there. */
+  /** The files that the components of the node need from its disk, and that are not there. */
   static List<String> missingOn(NodeShell node) {
     return SavedSettings.PROGRAMS.stream()
         .flatMap(program -> StaticPod.find(node, program).stream())
@@ -34,7 +29,8 @@ final class NamedFiles {
   }
 
   /**
-   * The contents of those files, and of the files that they name, by their paths on the node.
+   * The contents of the files that flags name, and of the files that they name, by their paths on
+   * the node.
    *
    * @param read returns the content of a path on the node; empty if it is no file
    */

@@ -1,8 +1,10 @@
 package dev.firedrill.distribution.kubeadm;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.firedrill.commandline.Etcd;
 import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.commandline.UnexpectedContent;
+import dev.firedrill.distribution.ConfigurationFile;
 import dev.firedrill.ports.NodeShell;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -203,7 +205,7 @@ record StaticPod(String file, Pod pod) {
    * The manifests that kubeadm did not write, for example that of kube-vip. The kubelet reads every
    * file whose name does not start with a dot.
    */
-  static List<String> othersOn(NodeShell node) {
+  private static List<String> othersOn(NodeShell node) {
     return RequiredCommand.list(node, KubeadmFiles.MANIFESTS, ".+")
         .filter(file -> isOther(file) && RequiredCommand.isFile(node, file))
         .toList();
@@ -212,5 +214,24 @@ record StaticPod(String file, Pod pod) {
   /** True for the path of such a manifest. */
   static boolean isOther(String path) {
     return path.matches(KubeadmFiles.MANIFESTS + "/(?!" + COMPONENTS + "\\.yaml$)[^./][^/]*");
+  }
+
+  /** The paths on the node that a manifest mounts, without the volumes that kubeadm writes. */
+  static Stream<String> operatorsVolumes(String file, byte[] content) {
+    JsonNode manifest;
+    try {
+      manifest =
+          ConfigurationFile.parse("kubelet", file, new String(content, StandardCharsets.UTF_8));
+    } catch (UnexpectedContent notYaml) {
+      // The kubelet ignores such a file too.
+      return Stream.empty();
+    }
+    return manifest
+        .at("/spec/volumes")
+        .valueStream()
+        .filter(
+            each -> isOther(file) || !each.path("name").asText().matches(ManualFields.OWN_VOLUMES))
+        .map(each -> each.at("/hostPath/path").asText().replaceFirst("(?<=.)/$", ""))
+        .filter(path -> path.startsWith("/"));
   }
 }

@@ -10,8 +10,10 @@ import dev.firedrill.operations.core.OperationFailed;
 import dev.firedrill.operations.core.WorkingControlPlane;
 import dev.firedrill.ports.NodeShell;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Copies the control plane configuration to the backup set: the cluster configuration from the API,
@@ -32,6 +34,7 @@ public record BackUpConfiguration() implements Operation {
         new BackupWriter(
             context, BackupPart.CONFIGURATION, context.shell(WorkingControlPlane.of(context)));
     List<String> advice = new ArrayList<>();
+    Set<String> notSaved = new LinkedHashSet<>(List.of("files of worker nodes", "data of volumes"));
     for (NodeName node : nodes) {
       NodeShell shell = context.shell(node);
       NodeRole role = context.cluster().topology().machine(node).role();
@@ -46,6 +49,7 @@ public record BackUpConfiguration() implements Operation {
                 + " up again");
       }
       files.forEach((path, content) -> taken.add(node, name(node, path), content));
+      notSaved.addAll(context.distribution().backup().notSaved(files));
       context
           .distribution()
           .upgrade()
@@ -58,8 +62,9 @@ public record BackUpConfiguration() implements Operation {
     }
     taken.commit();
     return StepAdvice.append(
-        "%d files of %s copied to the backup set, %s"
-            .formatted(taken.files(), nodes, context.backups().protection()),
+        "%d files of %s copied to the backup set, %s; not saved: %s"
+            .formatted(
+                taken.files(), nodes, context.backups().protection(), String.join(", ", notSaved)),
         advice);
   }
 

@@ -275,7 +275,7 @@ final class ReleasePreflight {
             !values.getOrDefault("mode", "").isEmpty(),
             "a mode",
             "mode \"" + values.getOrDefault("mode", "") + "\"",
-            "a later Kubernetes version changes the default from iptables to %s; set the mode to keep it"
+            "a later Kubernetes version changes the default to %s, so this upgrade writes the mode iptables; if another tool applies this ConfigMap, set the mode there"
                 .formatted(later));
       }
     }

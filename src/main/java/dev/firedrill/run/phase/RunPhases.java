@@ -226,7 +226,7 @@ final class RunPhases {
   }
 
   private void audit() {
-    activity.accept("auditing the ledger");
+    activity.accept("checking services and acknowledged writes, if there are any");
     try {
       instruments.audit();
     } catch (WaitTimeout e) {

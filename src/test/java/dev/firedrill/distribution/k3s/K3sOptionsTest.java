@@ -126,8 +126,12 @@ class K3sOptionsTest {
             "/data/k3s/server/manifests/own.yaml",
             "/data/k3s/agent/pod-manifests/kube-vip.yaml")
         .forEach(path -> file(path, "{}"));
-    shell.answering("ls /data/k3s/server/manifests", "own.yaml\n");
-    shell.answering("ls /data/k3s/agent/pod-manifests", "kube-vip.yaml\n");
+    Map.of(
+            "/data/k3s/server/manifests",
+            "/own.yaml",
+            "/data/k3s/agent/pod-manifests",
+            "/kube-vip.yaml")
+        .forEach((folder, name) -> shell.answering("find -L " + folder, folder + name));
     assertThat(new K3sBackup(Flavor.K3S).configuration(shell, NodeRole.CONTROL_PLANE))
         .containsKeys(UNIT, "/srv/audit.yaml", "/srv/ca.pem", "/data/k3s/server/manifests/own.yaml")
         .containsKey("/data/k3s/agent/pod-manifests/kube-vip.yaml")
@@ -176,8 +180,7 @@ class K3sOptionsTest {
   void the_backup_has_the_manifests_in_subfolders() {
     String manifests = "/data/k3s/server/manifests";
     file(manifests + "/team/team", "{}");
-    // Each folder lists this one name.
-    shell.answering("ls " + manifests, "team\n");
+    shell.answering("find -L " + manifests, manifests + "/team/team\n");
     assertThat(new K3sBackup(Flavor.K3S).configuration(shell, NodeRole.CONTROL_PLANE))
         .containsKey(manifests + "/team/team");
   }

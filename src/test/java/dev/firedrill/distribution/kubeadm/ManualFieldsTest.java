@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ManualFieldsTest {
@@ -51,12 +52,12 @@ class ManualFieldsTest {
             "api.yaml",
             "spec: {containers: [{name: kube-apiserver, command: ['--tls-sni-cert-key=/a.crt,/a.key:a.org', '--tls-sni-cert-key=/b.crt,/b.key']}]}"
                 .getBytes(StandardCharsets.UTF_8));
-    assertThat(NamedFiles.of(pod)).containsExactly("/a.crt", "/a.key", "/b.crt", "/b.key");
+    assertThat(named(pod)).containsExactly("/a.crt", "/a.key", "/b.crt", "/b.key");
   }
 
   @Test
   void a_backup_needs_the_policy_and_not_the_log() {
-    assertThat(NamedFiles.of(POD)).containsExactly("/srv/audit/p.yaml");
+    assertThat(named(POD)).containsExactly("/srv/audit/p.yaml");
   }
 
   @Test
@@ -101,7 +102,7 @@ class ManualFieldsTest {
             .unmarshal(
                 """
      metadata:
-       name: coredns
+       name: other
        managedFields:
          - {manager: kubeadm, fieldsV1: {"f:spec": {"f:template": {"f:spec": {"f:volumes": {}}}}}}
          - {manager: kubectl-patch, fieldsV1: {"f:spec": {"f:replicas": {}, "f:strategy": {}, "f:template": {"f:spec": {"f:tolerations": {}}}}}}
@@ -164,5 +165,9 @@ class ManualFieldsTest {
 
   private static ObjectNode object(String yaml) {
     return new KubernetesSerialization().unmarshal(yaml, ObjectNode.class);
+  }
+
+  private static Set<String> named(StaticPod pod) {
+    return NamedFiles.read(pod, path -> Optional.of(new byte[0])).keySet();
   }
 }

@@ -9,6 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Programs for files and folders. */
 final class FileTools {
@@ -29,6 +33,7 @@ final class FileTools {
     tools.put("mkdir", FileTools::makeFolder);
     tools.put("mv", FileTools::move);
     tools.put("ls", FileTools::list);
+    tools.put("find", FileTools::find);
     tools.put("ln", FileTools::link);
     return tools;
   }
@@ -100,6 +105,22 @@ final class FileTools {
             .distinct()
             .toList();
     return Output.printed(String.join("", names));
+  }
+
+  private static Output find(Invocation invocation) {
+    Matcher form =
+        Pattern.compile("find -L (\\S+) -type f(?: -size -(\\d+)c)?")
+            .matcher(String.join(" ", invocation.argv()));
+    if (!form.matches()) {
+      return NotSimulated.output(invocation);
+    }
+    Files files = invocation.machine().files();
+    long limit = form.group(2) == null ? Long.MAX_VALUE : Long.parseLong(form.group(2));
+    return Output.printed(
+        Stream.concat(Stream.of(form.group(1)), files.below(form.group(1)).stream())
+            .filter(file -> files.read(file).filter(content -> content.length < limit).isPresent())
+            .map(file -> file + "\n")
+            .collect(Collectors.joining()));
   }
 
   private static Output move(Invocation invocation) {
