@@ -303,7 +303,13 @@ class CustomizedClusterTest {
         PatchContext.of(PatchType.JSON),
         """
         [{"op": "remove", "path": "/spec/template/spec/containers/0/resources/limits"},
+         {"op": "remove", "path": "/spec/template/spec/containers/0/ports/2"},
+         {"op": "remove", "path": "/spec/template/spec/volumes/0/configMap/items"},
          {"op": "remove", "path": "/spec/template/spec/affinity"}]""");
+    assertThat(context.distribution().upgrade().keptSettings(List.of(shell()), client()))
+        .containsExactly(
+            "removed affinity, removed containers.coredns.ports.metrics, removed containers.coredns.resources.limits,"
+                + " removed volumes.config-volume.configMap.items of the Deployment coredns");
     Version to = Version.parse("v1.37.3");
     new LoadImages(to).run(context);
     new UpgradeFirstControlPlane(NODE, to).run(context);
@@ -311,7 +317,8 @@ class CustomizedClusterTest {
     assertThat(container.getImage()).endsWith("v1.14.6");
     assertThat(container.getResources().getLimits()).isEmpty();
     assertThat(container.getReadinessProbe()).isNotNull();
-    assertThat(Serialization.asYaml(dns.get().getSpec())).doesNotContain("podAntiAffinity");
+    assertThat(Serialization.asYaml(dns.get().getSpec()))
+        .doesNotContain("podAntiAffinity", "items", "9153");
     assertThat(container.getResources().getRequests()).containsKey("memory");
   }
 

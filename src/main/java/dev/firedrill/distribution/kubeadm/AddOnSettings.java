@@ -1,6 +1,5 @@
 package dev.firedrill.distribution.kubeadm;
 
-import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -115,12 +114,7 @@ final class AddOnSettings {
         copy(entry.path("fieldsV1"), old, now);
       }
     }
-    for (String field : ManualFields.removed(old)) {
-      JsonPointer pointer = ManualFields.pointer(now, field);
-      if (now.at(pointer.head()) instanceof ObjectNode parent) {
-        parent.remove(pointer.last().getMatchingProperty());
-      }
-    }
+    ManualFields.removed(old).removeAgain(old, now);
     if (old.has("imagePullSecrets")) {
       now.set("imagePullSecrets", old.get("imagePullSecrets"));
     }
@@ -140,6 +134,16 @@ final class AddOnSettings {
               || name.matches("strategy|updateStrategy|resources")) {
             now.set(name, old.get(name));
           } else if (now.get(name) instanceof ArrayNode items) {
+            if (name.equals("ports")) {
+              // The key of a port is its number, so a changed number would give two ports one name.
+              old.get(name)
+                  .forEach(
+                      was ->
+                          items.removeIf(
+                              is ->
+                                  is.path("name").equals(was.path("name"))
+                                      && !number(is).equals(number(was))));
+            }
             below.forEachEntry(
                 (item, fields) ->
                     find(old.get(name), item)
@@ -152,6 +156,10 @@ final class AddOnSettings {
             copy(below, old.get(name), part);
           }
         });
+  }
+
+  private static JsonNode number(JsonNode port) {
+    return port.has("port") ? port.get("port") : port.path("containerPort");
   }
 
   /** The item with a key such as {@code k:{"name":"coredns"}}. */

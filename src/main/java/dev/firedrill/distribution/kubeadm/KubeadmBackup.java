@@ -154,13 +154,15 @@ final class KubeadmBackup implements Backup {
 
   @Override
   public List<String> notSaved(Map<String, byte[]> configuration) {
-    return mounted(configuration).stream()
-        .filter(
-            path ->
-                !path.startsWith("/etc/")
-                    || configuration.keySet().stream()
-                        .noneMatch(file -> Path.of(file).startsWith(path)))
-        .toList();
+    List<String> left = new ArrayList<>();
+    for (String path : mounted(configuration)) {
+      if (configuration.keySet().stream().noneMatch(file -> Path.of(file).startsWith(path))) {
+        left.add(path);
+      } else if (!path.startsWith("/etc/") && !configuration.containsKey(path)) {
+        left.add("files in " + path + " that no flag names");
+      }
+    }
+    return left;
   }
 
   /** With their keys. kubeadm cannot create them again if another CA issued them. */

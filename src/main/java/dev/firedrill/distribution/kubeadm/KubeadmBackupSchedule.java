@@ -123,7 +123,7 @@ final class KubeadmBackupSchedule implements BackupSchedule {
         facts.get("sha256"));
   }
 
-  /** The content of a file of the schedule. */
+  /** The content of a resource of this package. */
   static byte[] resource(String name) {
     try (InputStream stream = KubeadmBackupSchedule.class.getResourceAsStream(name)) {
       if (stream == null) {

@@ -55,7 +55,7 @@ final class ManifestPatch {
         .skip(1)
         .forEach(other -> fields.add("the container " + other.getName()));
     spec.remove(List.of("hostNetwork", "priority", "priorityClassName"));
-    spec.withObject("/securityContext")
+    keepRemoved(spec.withObject("/securityContext"), "seccompProfile")
         .removeIf(each -> each.path("type").asText().equals("RuntimeDefault"));
     List<String> mounted =
         Stream.of(containers, spec.path("initContainers"))
@@ -86,13 +86,16 @@ final class ManifestPatch {
             OWN_CPU.getOrDefault(program, "100m"),
             "memory",
             program.equals("etcd") ? "100Mi" : "");
-    resources
-        .withObject("/requests")
+    keepRemoved(resources.withObject("/requests"), "cpu")
         .properties()
         .removeIf(each -> each.getValue().asText().equals(own.get(each.getKey())));
     resources.removeIf(JsonNode::isEmpty);
     OWN_TIMINGS.forEach(
         (kind, usual) -> {
+          // Older versions of kubeadm give only the API server a readiness probe.
+          if (!kind.equals("readinessProbe") && keepRemoved(main, kind).get(kind).isNull()) {
+            return;
+          }
           ObjectNode probe = main.withObject("/" + kind);
           for (int i = 0; i < usual.size(); i++) {
             if (probe.path(TIMINGS.get(i)).asInt() == usual.get(i)) {
@@ -106,6 +109,11 @@ final class ManifestPatch {
         });
     note(main);
     main.set("name", name);
+  }
+
+  /** In a patch, null removes a field that kubeadm writes. */
+  private static ObjectNode keepRemoved(ObjectNode part, String field) {
+    return part.has(field) ? part : part.putNull(field);
   }
 
   private void note(ObjectNode part) {

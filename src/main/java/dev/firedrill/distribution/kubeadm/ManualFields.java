@@ -1,9 +1,9 @@
 package dev.firedrill.distribution.kubeadm;
 
-import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.firedrill.distribution.RemovedFields;
 import dev.firedrill.distribution.UpgradeConflict;
 import dev.firedrill.ports.NodeShell;
 import dev.firedrill.release.ComponentSettings;
@@ -13,6 +13,8 @@ import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,25 +41,10 @@ final class ManualFields {
   static final Set<String> LEFT_TO_KUBEADM =
       Set.of(".", "status", "replicas", "name", "image", "config.conf", "kubelet");
 
-  /**
-   * The optional fields that each kubeadm from 1.29 to 1.37 writes ({@code phases/addons}). The API
-   * server does not record who removed a field.
-   */
-  private static final Map<String, List<String>> REMOVABLE =
-      Map.of(
-          "Deployment coredns",
-          List.of(
-              "/affinity/podAntiAffinity",
-              "/nodeSelector",
-              "/tolerations",
-              "/priorityClassName",
-              "/coredns/resources/limits/memory",
-              "/coredns/resources/requests",
-              "/coredns/livenessProbe",
-              "/coredns/readinessProbe",
-              "/coredns/securityContext"),
-          "DaemonSet kube-proxy",
-          List.of("/nodeSelector", "/tolerations", "/priorityClassName"));
+  private static final JsonNode USUAL =
+      Serialization.unmarshal(
+          new String(KubeadmBackupSchedule.resource("add-on-fields.yaml"), StandardCharsets.UTF_8),
+          JsonNode.class);
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String KEPT = "the same settings after the upgrade";
@@ -163,33 +150,21 @@ final class ManualFields {
     if (addOn instanceof ServiceAccount account && !account.getImagePullSecrets().isEmpty()) {
       fields.add("imagePullSecrets");
     }
-    removed(JSON.valueToTree(addOn))
+    JsonNode object = JSON.valueToTree(addOn);
+    removed(object)
+        .in(object)
         .forEach(
-            field ->
-                fields.add("removed " + field.replaceFirst("^(/coredns)?/", "").replace('/', '.')));
+            path ->
+                fields.add(
+                    "removed " + path.replaceFirst("^(metadata|spec(.template.spec)?).", "")));
     fields.removeAll(LEFT_TO_KUBEADM);
     return fields;
   }
 
-  /** The fields that an operator removed. */
-  static List<String> removed(JsonNode addOn) {
-    String name = addOn.path("kind").asText() + " " + addOn.at("/metadata/name").asText();
-    return REMOVABLE.getOrDefault(name, List.of()).stream()
-        .filter(field -> addOn.at(pointer(addOn, field)).isMissingNode())
-        .toList();
-  }
-
-  /** Where such a field is in this object. A sidecar can be the first container. */
-  static JsonPointer pointer(JsonNode addOn, String field) {
-    String pod = "/spec/template/spec";
-    int container =
-        addOn
-            .at(pod + "/containers")
-            .valueStream()
-            .map(each -> each.path("name").asText())
-            .toList()
-            .indexOf("coredns");
-    return JsonPointer.compile(pod + field.replaceFirst("^/coredns", "/containers/" + container));
+  /** Compares objects of this kind and name with those that kubeadm writes. */
+  static RemovedFields removed(JsonNode addOn) {
+    return new RemovedFields(
+        USUAL.path(addOn.path("kind").asText() + " " + addOn.at("/metadata/name").asText()));
   }
 
   static Optional<UpgradeConflict> in(HasMetadata addOn) {

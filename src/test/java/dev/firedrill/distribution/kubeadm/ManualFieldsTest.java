@@ -21,12 +21,15 @@ class ManualFieldsTest {
           """
     spec:
       hostAliases: [{ip: 10.0.0.1, hostnames: [sso]}]
+      securityContext: {seccompProfile: {type: RuntimeDefault}}
       volumes: [{name: audit, hostPath: {path: /srv/audit}}]
       containers:
         - name: kube-apiserver
           command: [kube-apiserver, --audit-policy-file=/audit/p.yaml, --audit-log-path=/audit/log, --client-ca-file=/pki/ca.crt]
           env: [{name: GOGC, value: "50"}]
           resources: {requests: {cpu: 300m}}
+          livenessProbe: {httpGet: {port: 6443}}
+          startupProbe: {httpGet: {port: 6443}}
           volumeMounts: [{name: audit, mountPath: /audit}, {name: k8s-certs, mountPath: /pki}]
     """
               .getBytes(StandardCharsets.UTF_8));
@@ -126,7 +129,7 @@ class ManualFieldsTest {
   }
 
   @Test
-  void the_patch_of_etcd_has_the_volumes_of_the_operator() {
+  void the_patch_of_etcd_has_the_volumes_of_the_operator_and_removes_missing_fields() {
     String manifest =
         """
         spec:
@@ -138,6 +141,7 @@ class ManualFieldsTest {
     StaticPod etcd = StaticPod.parse("etcd.yaml", manifest.getBytes(StandardCharsets.UTF_8));
     assertThat(new ManifestPatch(etcd, "etcd", StoredConfiguration.parse("{}")).json().toString())
         .contains("\"/wal\"", "/ssd/wal")
+        .contains("\"livenessProbe\":null", "\"cpu\":null", "\"seccompProfile\":null")
         .doesNotContain("etcd-data");
   }
 
@@ -161,6 +165,17 @@ class ManualFieldsTest {
         .isEqualTo(
             object(
                 "spec: {dnsPolicy: new, containers: [{name: dns, image: new, args: [mine]}, {name: log, image: log}]}"));
+  }
+
+  @Test
+  void a_port_with_another_number_replaces_that_of_kubeadm() {
+    String ports = "ports: [{name: dns, containerPort: %d}]\n";
+    String written =
+        "metadata: {managedFields: [{manager: kubectl, fieldsV1: {\"f:ports\": {'k:{\"containerPort\":1053}': {}}}}]}";
+    assertThat(
+            AddOnSettings.merged(
+                object(ports.formatted(1053) + written), object(ports.formatted(53))))
+        .isEqualTo(object(ports.formatted(1053)));
   }
 
   private static ObjectNode object(String yaml) {

@@ -37,10 +37,14 @@ final class Manifests {
       %3$s
           image: %4$s
           imagePullPolicy: IfNotPresent
+          livenessProbe:
+            httpGet: {path: /livez, port: probe-port}
           name: %2$s
           resources:
             requests:
               cpu: %5$s
+          startupProbe:
+            httpGet: {path: /livez, port: probe-port}
         hostNetwork: true
         priority: 2000001000
         priorityClassName: system-node-critical
