@@ -21,6 +21,13 @@ final class ManifestPatch {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Map<String, String> OWN_CPU =
       Map.of("kube-apiserver", "250m", "kube-controller-manager", "200m");
+  private static final Set<String> OWN_PATHS =
+      Set.of(
+          "/livez",
+          "/readyz",
+          "/healthz",
+          "/health?exclude=NOSPACE&serializable=true",
+          "/health?serializable=false");
   private static final List<String> TIMINGS =
       List.of("initialDelaySeconds", "timeoutSeconds", "failureThreshold", "periodSeconds");
   private static final Map<String, List<Integer>> OWN_TIMINGS =
@@ -102,7 +109,11 @@ final class ManifestPatch {
               probe.remove(TIMINGS.get(i));
             }
           }
+          String path = probe.at("/httpGet/path").asText();
           probe.remove("httpGet");
+          if (!path.isEmpty() && !OWN_PATHS.contains(path)) {
+            probe.putObject("httpGet").put("path", path);
+          }
           if (Stream.of("tcpSocket", "exec", "grpc").anyMatch(probe::has)) {
             probe.putNull("httpGet");
           }

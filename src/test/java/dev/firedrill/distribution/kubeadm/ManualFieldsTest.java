@@ -29,7 +29,8 @@ class ManualFieldsTest {
           env: [{name: GOGC, value: "50"}]
           resources: {requests: {cpu: 300m}}
           livenessProbe: {httpGet: {port: 6443}}
-          startupProbe: {httpGet: {port: 6443}}
+          readinessProbe: {httpGet: {port: 6443, path: "/readyz?exclude=etcd"}}
+          startupProbe: {httpGet: {port: 6443, path: /livez}}
           volumeMounts: [{name: audit, mountPath: /audit}, {name: k8s-certs, mountPath: /pki}]
     """
               .getBytes(StandardCharsets.UTF_8));
@@ -118,14 +119,16 @@ class ManualFieldsTest {
   @Test
   void the_patch_has_only_what_the_configuration_does_not_keep() {
     ManifestPatch patch = new ManifestPatch(POD, "kube-apiserver", StoredConfiguration.parse("{}"));
-    assertThat(patch).hasToString("env, hostAliases, resources of kube-apiserver");
-    assertThat(patch.json().toString()).contains("GOGC", "300m", "sso").doesNotContain("audit");
+    assertThat(patch).hasToString("env, hostAliases, readinessProbe, resources of kube-apiserver");
+    assertThat(patch.json().toString())
+        .contains("GOGC", "300m", "sso", "exclude=etcd")
+        .doesNotContain("audit", "/livez", "6443");
     assertThat(
             new ManifestPatch(
                 POD,
                 "kube-apiserver",
                 StoredConfiguration.parse("apiServer: {extraEnvs: [{name: GOGC}]}")))
-        .hasToString("hostAliases, resources of kube-apiserver");
+        .hasToString("hostAliases, readinessProbe, resources of kube-apiserver");
   }
 
   @Test
