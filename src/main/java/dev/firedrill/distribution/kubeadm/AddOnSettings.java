@@ -135,14 +135,7 @@ final class AddOnSettings {
             now.set(name, old.get(name));
           } else if (now.get(name) instanceof ArrayNode items) {
             if (name.equals("ports")) {
-              // The key of a port is its number, so a changed number would give two ports one name.
-              old.get(name)
-                  .forEach(
-                      was ->
-                          items.removeIf(
-                              is ->
-                                  is.path("name").equals(was.path("name"))
-                                      && !number(is).equals(number(was))));
+              removeRenumbered(old.get(name), items);
             }
             below.forEachEntry(
                 (item, fields) ->
@@ -156,6 +149,14 @@ final class AddOnSettings {
             copy(below, old.get(name), part);
           }
         });
+  }
+
+  /** The key of a port is its number, so a changed number would give two ports one name. */
+  private static void removeRenumbered(JsonNode oldPorts, ArrayNode ports) {
+    for (JsonNode was : oldPorts) {
+      ports.removeIf(
+          is -> is.path("name").equals(was.path("name")) && !number(is).equals(number(was)));
+    }
   }
 
   private static JsonNode number(JsonNode port) {
