@@ -125,10 +125,17 @@ public final class RequiredCommand {
    * are followed.
    *
    * @param tests further tests of {@code find}, for example {@code -size -9k}
+   * @throws CommandFailed if the machine cannot run {@code find}
    */
   public static Stream<String> below(NodeShell node, String folder, String... tests) {
     List<String> find = new ArrayList<>(List.of("find", "-L", folder, "-type", "f"));
     find.addAll(List.of(tests));
-    return node.run(Command.of(find)).stdout().lines().sorted();
+    Command command = Command.of(find);
+    CommandResult found = node.run(command);
+    // The exit code is 1 for a missing folder, and for a loop of links.
+    if (found.exitCode() > 1) {
+      throw new CommandFailed(node.node(), command, found);
+    }
+    return found.stdout().lines().sorted();
   }
 }

@@ -6,6 +6,7 @@ import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.distribution.Backup;
 import dev.firedrill.distribution.CertificatePlace;
 import dev.firedrill.distribution.CertificatePlace.Kind;
+import dev.firedrill.distribution.ReferencedFiles;
 import dev.firedrill.distribution.Snapshot;
 import dev.firedrill.model.NodeRole;
 import dev.firedrill.model.Sha256;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -126,10 +128,14 @@ final class KubeadmBackup implements Backup {
           KubeadmBootstrap.clusterConfiguration(controlPlane).getBytes(StandardCharsets.UTF_8));
     }
     FOLDERS.forEach(folder -> addBelow(controlPlane, folder, files));
+    Function<String, Optional<byte[]>> read =
+        path ->
+            Optional.ofNullable(files.get(path))
+                .or(() -> ReferencedFiles.on(controlPlane).apply(path));
     MANIFESTS.stream()
         .filter(files::containsKey)
         .map(path -> StaticPod.parse(path, files.get(path)))
-        .forEach(pod -> files.putAll(NamedFiles.on(controlPlane, pod)));
+        .forEach(pod -> files.putAll(NamedFiles.read(pod, read)));
     mounted(files).stream()
         .filter(path -> path.startsWith("/etc/"))
         .forEach(path -> addBelow(controlPlane, path, files));
@@ -183,9 +189,7 @@ final class KubeadmBackup implements Backup {
   }
 
   private static void add(NodeShell node, String path, Map<String, byte[]> files) {
-    if (RequiredCommand.exists(node, path)) {
-      files.put(path, node.read(path));
-    }
+    RequiredCommand.readIfPresent(node, path).ifPresent(content -> files.put(path, content));
   }
 
   @Override
