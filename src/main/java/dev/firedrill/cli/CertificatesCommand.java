@@ -5,6 +5,7 @@ import dev.firedrill.commandline.CommandFailed;
 import dev.firedrill.commandline.UnexpectedContent;
 import dev.firedrill.distribution.Distribution;
 import dev.firedrill.operations.certificates.CertificateReport;
+import dev.firedrill.operations.core.OperationContext;
 import dev.firedrill.ports.Cluster;
 import dev.firedrill.ports.CommandTimedOut;
 import dev.firedrill.ports.FileNotAccessible;
@@ -24,6 +25,7 @@ import dev.firedrill.scenario.Schedule;
 import dev.firedrill.verdict.Outcome;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +77,7 @@ final class CertificatesCommand implements Callable<Integer> {
       description = "Prints metrics for the text file collector of the Prometheus node exporter.")
   private boolean prometheus;
 
-  private List<String> unknown = List.of();
+  private final List<String> unknown = new ArrayList<>();
 
   CertificatesCommand(Backends backends) {
     this.backends = backends;
@@ -119,7 +121,7 @@ final class CertificatesCommand implements Callable<Integer> {
       try {
         operated.requireAllNodes(true);
       } catch (CommandRefused silent) {
-        unknown = silent.reasons();
+        unknown.addAll(silent.reasons());
       }
       return report(file, operated.cluster(), operated.distribution());
     }
@@ -128,8 +130,9 @@ final class CertificatesCommand implements Callable<Integer> {
   /** What cannot be looked at now proves nothing of it. */
   private CertificateReport report(Path source, Cluster cluster, Distribution distribution) {
     try (ScratchRun scratch = new ScratchRun()) {
-      return CertificateReport.of(
-          scratch.context(cluster, distribution), Duration.ofDays(withinDays));
+      OperationContext context = scratch.context(cluster, distribution);
+      unknown.addAll(CertificateReport.missing(context));
+      return CertificateReport.of(context, Duration.ofDays(withinDays));
     } catch (NodeUnreachable
         | CommandTimedOut
         | FileNotAccessible

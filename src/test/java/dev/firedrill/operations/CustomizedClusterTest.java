@@ -366,7 +366,10 @@ class CustomizedClusterTest {
         kind: Pod
         metadata: {name: haproxy, namespace: kube-system}
         spec:
-          containers: [{name: haproxy, image: haproxy}]
+          containers:
+            - name: haproxy
+              image: haproxy
+              volumeMounts: [{name: settings, mountPath: /conf}, {name: log, mountPath: /log}]
           volumes:
             - {name: settings, hostPath: {path: /etc/haproxy/}}
             - {name: log, hostPath: {path: /var/log/haproxy.log, type: File}}

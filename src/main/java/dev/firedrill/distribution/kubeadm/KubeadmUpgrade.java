@@ -108,12 +108,7 @@ final class KubeadmUpgrade implements Upgrade {
 
   @Override
   public List<String> manualFlags(NodeShell controlPlane) {
-    return ManualFlags.on(controlPlane).entrySet().stream()
-        .flatMap(
-            program ->
-                program.getValue().keySet().stream()
-                    .map(flag -> "--%s of %s".formatted(flag, program.getKey())))
-        .toList();
+    return ManualFlags.on(controlPlane);
   }
 
   @Override
@@ -149,7 +144,7 @@ final class KubeadmUpgrade implements Upgrade {
   private static Command patched(
       Command upgrade, NodeShell node, KubernetesClient client, List<ManifestPatch> manifests) {
     Map<String, JsonNode> patches = new TreeMap<>();
-    manifests.forEach(each -> patches.put(each.file(), each.json()));
+    manifests.forEach(each -> patches.putAll(each.files()));
     KubeletDifference.of(node, client)
         .map(KubeletDifference::kept)
         .filter(kept -> !kept.isEmpty())

@@ -7,6 +7,7 @@ import dev.firedrill.ports.NodeShell;
 import dev.firedrill.release.ComponentSettings;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * The fields that an operator gave a static pod, as a patch for {@code kubeadm upgrade --patches}
  * ("Customizing components with the kubeadm API"). Flags and their volumes belong in
- * kubeadm-config.
+ * kubeadm-config, except for a flag with an address of the node.
  */
 final class ManifestPatch {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -42,10 +43,16 @@ final class ManifestPatch {
 
   private final String program;
   private final ObjectNode patch;
+  private final Optional<String> listening;
   private final Set<String> fields = new TreeSet<>();
 
   ManifestPatch(StaticPod pod, String program, StoredConfiguration stored) {
     this.program = program;
+    listening =
+        ManualFlags.listening(pod, program)
+            .filter(flag -> !stored.arguments(program, flag.getKey()).contains(flag.getValue()))
+            .map(flag -> "--%s=%s".formatted(flag.getKey(), flag.getValue()));
+    listening.ifPresent(fields::add);
     patch = JSON.<ObjectNode>valueToTree(pod.pod()).retain("metadata", "spec");
     ObjectNode metadata = patch.withObject("/metadata").retain("labels", "annotations");
     metadata.forEach(
@@ -84,7 +91,7 @@ final class ManifestPatch {
                 !program.equals(NodeFiles.ETCD)
                     || each.path("name").asText().matches(ManualFields.OWN_VOLUMES));
     main.withArray("ports").removeIf(each -> each.path("name").asText().equals("probe-port"));
-    List<String> variables = stored.extra(program, "extraEnvs", "name");
+    List<String> variables = stored.variables(program);
     main.withArray("env").removeIf(each -> variables.contains(each.path("name").asText()));
     ObjectNode resources = main.withObject("/resources");
     Map<String, String> own =
@@ -109,17 +116,25 @@ final class ManifestPatch {
               probe.remove(TIMINGS.get(i));
             }
           }
-          String path = probe.at("/httpGet/path").asText();
-          probe.remove("httpGet");
-          if (!path.isEmpty() && !OWN_PATHS.contains(path)) {
-            probe.putObject("httpGet").put("path", path);
-          }
-          if (Stream.of("tcpSocket", "exec", "grpc").anyMatch(probe::has)) {
-            probe.putNull("httpGet");
-          }
+          request(probe);
         });
     note(main);
     main.set("name", name);
+  }
+
+  private void request(ObjectNode probe) {
+    ObjectNode request = probe.withObject("/httpGet").retain("path", "host");
+    if (OWN_PATHS.contains(request.path("path").asText())) {
+      request.remove("path");
+    }
+    if (listening.isEmpty()) {
+      request.remove("host");
+    }
+    if (Stream.of("tcpSocket", "exec", "grpc").anyMatch(probe::has)) {
+      probe.putNull("httpGet");
+    } else if (request.isEmpty()) {
+      probe.remove("httpGet");
+    }
   }
 
   /** In a patch, null removes a field that kubeadm writes. */
@@ -147,12 +162,27 @@ final class ManifestPatch {
         .toList();
   }
 
-  String file() {
-    return program + "+strategic.json";
-  }
-
-  JsonNode json() {
-    return patch;
+  /**
+   * The patches by file name. A patch cannot replace one flag, so it appends it: a component uses
+   * the last value.
+   */
+  Map<String, JsonNode> files() {
+    Map<String, JsonNode> files = new TreeMap<>(Map.of(program + "+strategic.json", patch));
+    listening.ifPresent(
+        flag ->
+            files.put(
+                program + "+json.json",
+                JSON.valueToTree(
+                    List.of(
+                        new TreeMap<>(
+                            Map.of(
+                                "op",
+                                "add",
+                                "path",
+                                "/spec/containers/0/command/-",
+                                "value",
+                                flag))))));
+    return files;
   }
 
   @Override

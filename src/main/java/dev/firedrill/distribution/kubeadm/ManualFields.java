@@ -19,9 +19,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -65,21 +67,36 @@ final class ManualFields {
   static List<UpgradeConflict> in(
       StaticPod pod, ComponentSettings kept, StoredConfiguration stored) {
     String object = "the manifest of " + kept.program();
-    List<String> mounted =
-        new ArrayList<>(stored.extra(kept.program(), "extraVolumes", "mountPath"));
     List<VolumeMount> mounts = pod.container().getVolumeMounts();
+    // The path on the node by the path in the container, after the upgrade.
+    NavigableMap<Path, String> mounted = new TreeMap<>();
     mounts.stream()
         .filter(mount -> mount.getName().matches(OWN_VOLUMES))
-        .map(VolumeMount::getMountPath)
-        .forEach(mounted::add);
+        .forEach(
+            mount -> mounted.put(Path.of(mount.getMountPath()), pod.onNode(mount.getMountPath())));
+    stored.volumes(kept.program()).forEach((path, source) -> mounted.put(Path.of(path), source));
     List<UpgradeConflict> found = new ArrayList<>();
     for (VolumeMount mount : mounts) {
-      String path = mount.getMountPath();
-      if (mounted.stream().anyMatch(folder -> Path.of(path).startsWith(folder))) {
+      Path path = Path.of(mount.getMountPath());
+      Optional<String> after =
+          mounted.descendingKeySet().stream()
+              .filter(path::startsWith)
+              .findFirst()
+              .map(
+                  folder ->
+                      Path.of(mounted.get(folder)).resolve(folder.relativize(path)).toString());
+      String before = pod.onNode(path.toString());
+      if (after.filter(before::equals).isPresent()) {
         continue;
       }
       String cure = "write the volume into extraVolumes in the ConfigMap kubeadm-config first";
-      String removed = "the upgrade removes the volume at " + path;
+      String removed =
+          after
+              .map(
+                  source ->
+                      "the upgrade changes the volume at %s from %s to %s"
+                          .formatted(path, before, source))
+              .orElse("the upgrade removes the volume at " + path);
       found.add(
           kept.values().entrySet().stream()
               .filter(flag -> Path.of(flag.getValue()).startsWith(path))
@@ -208,11 +225,15 @@ final class ManualFields {
         if (volume.getName().equals(mount.getName())
             && volume.getHostPath() != null
             && !mount.getName().matches(OWN_VOLUMES)) {
-          String type = Objects.requireNonNullElse(volume.getHostPath().getType(), "");
+          // A subPath of a folder can be a file.
+          String type =
+              mount.getSubPath() == null
+                  ? Objects.requireNonNullElse(volume.getHostPath().getType(), "")
+                  : "";
           found.add(
               JSON.createObjectNode()
                   .put("name", mount.getName())
-                  .put("hostPath", volume.getHostPath().getPath())
+                  .put("hostPath", pod.source(mount).orElseThrow())
                   .put("mountPath", mount.getMountPath())
                   .put("readOnly", Boolean.TRUE.equals(mount.getReadOnly()))
                   .put("pathType", type.equals("Directory") ? "DirectoryOrCreate" : type));

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The flags in the manifests of a control plane node that kubeadm does not write by itself. They
@@ -60,6 +61,12 @@ final class ManualFlags {
                   + " peer-client-cert-auth=true peer-key-file peer-trusted-ca-file"
                   + " snapshot-count=10000 trusted-ca-file watch-progress-notify-interval"));
 
+  private static final String ISSUER = "service-account-issuer";
+
+  /** One or more addresses, of which one is neither a loopback address nor a wildcard. */
+  private static final String OF_ONE_NODE =
+      "(.*,)?(?!(http://)?(127\\.|0\\.0\\.0\\.0|localhost|\\[?::))[^,]+(,.*)?";
+
   private ManualFlags() {}
 
   private static Map<String, String> flags(String text) {
@@ -68,14 +75,40 @@ final class ManualFlags {
         .collect(Collectors.toMap(flag -> flag[0], flag -> flag.length == 2 ? flag[1] : ""));
   }
 
-  /** The flags of that node by component, without kubeadm's own. */
-  static Map<String, Map<String, String>> on(NodeShell node) {
-    Map<String, Map<String, String>> found = new TreeMap<>();
-    DEFAULTS.forEach(
-        (program, defaults) ->
-            StaticPod.find(node, program)
-                .ifPresent(pod -> found.put(program, manual(pod.flags(), defaults))));
-    return found;
+  /** The flags of that node without kubeadm's own, each as "--flag of component". */
+  static List<String> on(NodeShell node) {
+    return DEFAULTS.keySet().stream()
+        .sorted()
+        .flatMap(
+            program ->
+                StaticPod.find(node, program).stream()
+                    .flatMap(ManualFlags::names)
+                    .map(flag -> "--%s of %s".formatted(flag, program)))
+        .toList();
+  }
+
+  /** Some versions of kubeadm sort several issuers, which preflight does not foresee. */
+  private static Stream<String> names(StaticPod pod) {
+    List<String> issuers = pod.values(ISSUER);
+    return Stream.concat(
+        of(pod).keySet().stream(),
+        issuers.size() > 1
+            ? Stream.of("%s=%s as the first issuer".formatted(ISSUER, issuers.get(0)))
+            : Stream.empty());
+  }
+
+  /**
+   * The flag with which a component listens on an address of its node. kubeadm-config has one value
+   * for all nodes, so {@link ManifestPatch} keeps this flag. Probes must find etcd on its usual
+   * port.
+   */
+  static Optional<Map.Entry<String, String>> listening(StaticPod pod, String program) {
+    boolean isEtcd = program.equals(NodeFiles.ETCD);
+    String flag = isEtcd ? "listen-metrics-urls" : "bind-address";
+    return pod.flag(flag)
+        .filter(value -> value.matches(OF_ONE_NODE))
+        .filter(value -> !isEtcd || value.matches("(http://[^,]+:2381,?)+"))
+        .map(value -> Map.entry(flag, value));
   }
 
   private static Map<String, String> manual(
@@ -130,9 +163,10 @@ final class ManualFlags {
         .filter(
             flag -> !flag.equals("authorization-mode") || !flags.contains("authorization-config"))
         .forEach(flags::add);
+    listening(pod, program).map(Map.Entry::getKey).ifPresent(flags::remove);
     List<ReplacedFlag> replaced = new ArrayList<>();
     for (String flag : flags) {
-      Optional<String> after = joined(stored.arguments(program, flag));
+      Optional<String> after = joined(flag, stored.arguments(program, flag));
       if (after.isEmpty() && own.containsKey(flag)) {
         after = Optional.ofNullable(own.get(flag).isEmpty() ? derived.get(flag) : own.get(flag));
         if (after.isEmpty()) {
@@ -142,7 +176,7 @@ final class ManualFlags {
       }
       boolean isDefault = !configured.values().containsKey(flag);
       Optional<String> before =
-          joined(pod.values(flag)).or(() -> Optional.of("unset").filter(any -> isDefault));
+          joined(flag, pod.values(flag)).or(() -> Optional.of("unset").filter(any -> isDefault));
       if (!before.equals(after)) {
         boolean severe = flag.equals(KubeadmEncryption.FLAG) && before.isPresent();
         replaced.add(new ReplacedFlag(program, flag, before, after, severe, STORED));
@@ -151,9 +185,13 @@ final class ManualFlags {
     return replaced;
   }
 
-  /** kubeadm sorts the values of a repeated flag in some versions. */
-  private static Optional<String> joined(List<String> values) {
-    return values.stream().sorted().reduce((first, second) -> first + " and " + second);
+  /**
+   * kubeadm sorts the values of a repeated flag in some versions. The order counts only for
+   * issuers: new tokens name the first one.
+   */
+  private static Optional<String> joined(String flag, List<String> values) {
+    return (flag.equals(ISSUER) ? values.stream() : values.stream().sorted())
+        .reduce((first, second) -> first + " and " + second);
   }
 
   /** The flags of a manifest, without kubeadm's own. */

@@ -12,11 +12,14 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -169,7 +172,9 @@ record StaticPod(String file, Pod pod) {
     return container().getVolumeMounts().stream()
         .filter(mount -> (path + "/").startsWith(folder(mount)))
         .max(Comparator.comparingInt(mount -> mount.getMountPath().length()))
-        .map(mount -> source(mount).map(source -> source + path.substring(end(mount))))
+        .map(
+            mount ->
+                source(mount).map(source -> Path.of(source, path.substring(end(mount))).toString()))
         .orElse(Optional.of(path));
   }
 
@@ -181,11 +186,15 @@ record StaticPod(String file, Pod pod) {
     return mount.getMountPath().length() - (mount.getMountPath().endsWith("/") ? 1 : 0);
   }
 
-  private Optional<String> source(VolumeMount mount) {
+  /** The path on the node that a mount shows; empty if its volume is no hostPath. */
+  Optional<String> source(VolumeMount mount) {
     return volumes()
         .filter(volume -> volume.getName().equals(mount.getName()))
         .filter(volume -> volume.getHostPath() != null)
-        .map(volume -> volume.getHostPath().getPath().replaceFirst("/$", ""))
+        .map(
+            volume ->
+                Path.of(volume.getHostPath().getPath(), Objects.toString(mount.getSubPath(), ""))
+                    .toString())
         .findFirst();
   }
 
@@ -226,12 +235,19 @@ record StaticPod(String file, Pod pod) {
       // The kubelet ignores such a file too.
       return Stream.empty();
     }
-    return manifest
+    Map<String, String> folders = new HashMap<>();
+    manifest
         .at("/spec/volumes")
-        .valueStream()
+        .forEach(
+            each -> folders.put(each.path("name").asText(), each.at("/hostPath/path").asText()));
+    return manifest.findValues("volumeMounts").stream()
+        .flatMap(JsonNode::valueStream)
         .filter(
             each -> isOther(file) || !each.path("name").asText().matches(ManualFields.OWN_VOLUMES))
-        .map(each -> each.at("/hostPath/path").asText().replaceFirst("(?<=.)/$", ""))
-        .filter(path -> path.startsWith("/"));
+        .filter(each -> folders.getOrDefault(each.path("name").asText(), "").startsWith("/"))
+        .map(
+            each ->
+                Path.of(folders.get(each.path("name").asText()), each.path("subPath").asText())
+                    .toString());
   }
 }

@@ -186,8 +186,18 @@ final class StoredConfiguration {
     }
   }
 
-  /** One field of each item in a list of a component, for example in {@code extraVolumes}. */
-  List<String> extra(String program, String list, String field) {
-    return document.at(PROGRAMS.get(program)).path(list).findValuesAsText(field);
+  /** The names in {@code extraEnvs} of a component. */
+  List<String> variables(String program) {
+    return document.at(PROGRAMS.get(program)).path("extraEnvs").findValuesAsText("name");
+  }
+
+  /** The {@code extraVolumes} of a component: the path on the node by the path in the container. */
+  Map<String, String> volumes(String program) {
+    Map<String, String> volumes = new TreeMap<>();
+    document
+        .at(PROGRAMS.get(program) + "/extraVolumes")
+        .forEach(
+            each -> volumes.put(each.path("mountPath").asText(), each.path("hostPath").asText()));
+    return volumes;
   }
 }

@@ -75,6 +75,25 @@ public record CertificateReport(Instant at, Duration within, List<Entry> entries
     return new CertificateReport(now, within, entries);
   }
 
+  /** One message for each certificate file that an option names and that does not exist. */
+  public static List<String> missing(OperationContext context) {
+    List<String> missing = new ArrayList<>();
+    for (Machine machine : context.cluster().topology().machines()) {
+      for (String file :
+          context
+              .distribution()
+              .upgrade()
+              .missingFiles(context.shell(machine.name()), machine.role())) {
+        if (file.matches(".*\\.(crt|cert|pem)")) {
+          missing.add(
+              "node %s: an option names %s, which does not exist; restore the file, or remove the option"
+                  .formatted(machine.name(), file));
+        }
+      }
+    }
+    return missing;
+  }
+
   /** The certificates that expire too soon. */
   public List<Entry> alerts() {
     return entries.stream().filter(Entry::alert).toList();

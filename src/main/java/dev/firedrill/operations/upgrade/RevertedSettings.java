@@ -47,7 +47,10 @@ public enum RevertedSettings implements Operation {
           .replacedFields(context.shell(node), client)
           .forEach(field -> reverted(checks, "settings", field.object() + " on " + node, field));
     }
-    nodes.forEach((flag, on) -> flag(checks, flag, "the manifests on " + String.join(", ", on)));
+    int all = context.cluster().topology().controlPlanes().size();
+    nodes.forEach(
+        (flag, on) ->
+            flag(checks, flag, "the manifests on " + String.join(", ", on), on.size() < all));
     upgrade.revertedObjects(client).forEach(each -> reverted(checks, "roles", each.object(), each));
     upgrade
         .returningAddOns(client)
@@ -64,7 +67,7 @@ public enum RevertedSettings implements Operation {
                         Optional.of(prevention))));
   }
 
-  private void flag(Checks checks, ReplacedFlag flag, String object) {
+  private void flag(Checks checks, ReplacedFlag flag, String object, boolean nodesDiffer) {
     String observed = "the upgrade " + flag;
     String place = flag.configuration();
     if (flag.severe()) {
@@ -73,7 +76,11 @@ public enum RevertedSettings implements Operation {
       String next = "if you do not want the flag, remove it from " + place + " first";
       checks.advise("flags", object, false, KEPT, observed, next);
     } else {
-      String next = "to keep the flag, write it into " + place + " first";
+      String next =
+          nodesDiffer
+              ? "the nodes differ, and %s has one value for all; write one value into it and into all manifests first"
+                  .formatted(place)
+              : "to keep the flag, write it into " + place + " first";
       reverted(
           checks, "flags", object, new UpgradeConflict(object, KEPT, observed, Optional.of(next)));
     }

@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ManualFieldsTest {
 
@@ -46,7 +48,60 @@ class ManualFieldsTest {
   void a_flag_that_would_lose_its_volume_stops_the_upgrade() {
     assertThat(with("").get(0).advice()).isPresent();
     assertThat(with(FLAG).get(0).advice()).isEmpty();
-    assertThat(with(FLAG + ", extraVolumes: [{mountPath: /audit}]")).isEmpty();
+    assertThat(with(FLAG + ", extraVolumes: [{mountPath: /audit, hostPath: /srv/audit/}]"))
+        .isEmpty();
+  }
+
+  @Test
+  void a_volume_that_would_show_another_folder_stops_the_upgrade() {
+    assertThat(
+            with(FLAG + ", extraVolumes: [{mountPath: /audit, hostPath: /srv}]").get(0).observed())
+        .isEqualTo(
+            "the upgrade changes the volume at /audit from /srv/audit to /srv, but keeps --audit-policy-file");
+  }
+
+  @Test
+  void files_are_found_below_the_sub_path_of_a_mount() {
+    byte[] manifest =
+        """
+        spec:
+          volumes: [{name: s, hostPath: {path: /opt}}]
+          containers:
+            - name: kube-scheduler
+              command: [--tls-cert-file=/sched/tls.crt, --config=/config.yaml]
+              volumeMounts:
+                - {name: s, mountPath: /sched, subPath: sched}
+                - {name: s, mountPath: /config.yaml, subPath: k8s/config.yaml}
+        """
+            .getBytes(StandardCharsets.UTF_8);
+    StaticPod pod = StaticPod.parse("kube-scheduler.yaml", manifest);
+    assertThat(named(pod)).containsExactly("/opt/k8s/config.yaml", "/opt/sched/tls.crt");
+    assertThat(StaticPod.operatorsVolumes(pod.file(), manifest))
+        .containsExactly("/opt/sched", "/opt/k8s/config.yaml");
+    assertThat(ManualFields.volumes(pod).get(0).path("hostPath").asText()).isEqualTo("/opt/sched");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ' ',
+      value = {
+        "kube-scheduler --bind-address=10.0.0.12 true",
+        "kube-scheduler --bind-address=fd00::12 true",
+        "kube-scheduler --bind-address=0.0.0.0 false",
+        "kube-scheduler --bind-address=:: false",
+        "etcd --listen-metrics-urls=http://127.0.0.1:2381,http://10.0.0.12:2381 true",
+        "etcd --listen-metrics-urls=http://[::1]:2381 false",
+        "etcd --listen-metrics-urls=http://10.0.0.12:9000 false"
+      })
+  void the_patch_keeps_an_address_of_the_node_with_its_probes(
+      String program, String flag, boolean kept) {
+    String manifest =
+        "spec: {containers: [{command: ['%s'], livenessProbe: {httpGet: {host: probed}}}]}";
+    StaticPod pod =
+        StaticPod.parse("pod.yaml", manifest.formatted(flag).getBytes(StandardCharsets.UTF_8));
+    String patches =
+        new ManifestPatch(pod, program, StoredConfiguration.parse("{}")).files().toString();
+    assertThat(List.of(patches.contains(flag), patches.contains("probed"))).containsOnly(kept);
   }
 
   @Test
@@ -120,7 +175,7 @@ class ManualFieldsTest {
   void the_patch_has_only_what_the_configuration_does_not_keep() {
     ManifestPatch patch = new ManifestPatch(POD, "kube-apiserver", StoredConfiguration.parse("{}"));
     assertThat(patch).hasToString("env, hostAliases, readinessProbe, resources of kube-apiserver");
-    assertThat(patch.json().toString())
+    assertThat(patch.files().toString())
         .contains("GOGC", "300m", "sso", "exclude=etcd")
         .doesNotContain("audit", "/livez", "6443");
     assertThat(
@@ -142,7 +197,7 @@ class ManualFieldsTest {
           volumes: [{name: etcd-data, hostPath: {path: /var/lib/etcd}}, {name: wal, hostPath: {path: /ssd/wal}}]
         """;
     StaticPod etcd = StaticPod.parse("etcd.yaml", manifest.getBytes(StandardCharsets.UTF_8));
-    assertThat(new ManifestPatch(etcd, "etcd", StoredConfiguration.parse("{}")).json().toString())
+    assertThat(new ManifestPatch(etcd, "etcd", StoredConfiguration.parse("{}")).files().toString())
         .contains("\"/wal\"", "/ssd/wal")
         .contains("\"livenessProbe\":null", "\"cpu\":null", "\"seccompProfile\":null")
         .doesNotContain("etcd-data");

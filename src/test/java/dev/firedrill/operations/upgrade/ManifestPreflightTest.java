@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.firedrill.backend.simulated.SimulatedCluster;
 import dev.firedrill.backend.simulated.kernel.Simulation;
+import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.distribution.kubeadm.KubeadmDistribution;
 import dev.firedrill.model.NodeName;
 import dev.firedrill.model.NodeRole;
 import dev.firedrill.model.Topology;
 import dev.firedrill.model.Version;
+import dev.firedrill.operations.certificates.CertificateReport;
 import dev.firedrill.operations.cluster.SystemPods;
 import dev.firedrill.operations.core.Checks;
 import dev.firedrill.operations.core.OperationContext;
@@ -68,18 +70,15 @@ class ManifestPreflightTest {
     assertThat(checked()).isEqualTo("0 checks passed");
   }
 
-  /** kubeadm#3026: a load balancer on the same machine, and the port that it shares. */
   @Test
   void flags_that_only_a_manifest_has_are_advice() {
     edit(
         "kube-apiserver",
         "    - --secure-port=6443",
-        "    - --secure-port=6443\n    - --oidc-issuer-url=https://sso.example.org"
-            + "\n    - --bind-address=172.30.1.11");
+        "    - --secure-port=6443\n    - --oidc-issuer-url=https://sso.example.org");
     edit("kube-apiserver", "--authorization-mode=Node,RBAC", "--authorization-mode=Node,RBAC,ABAC");
     assertThat(checked())
         .contains("removes --oidc-issuer-url=https://sso.example.org from kube-apiserver")
-        .contains("removes --bind-address=172.30.1.11 from kube-apiserver")
         .contains(
             "changes --authorization-mode of kube-apiserver from Node,RBAC,ABAC to Node,RBAC");
   }
@@ -91,9 +90,40 @@ class ManifestPreflightTest {
     edit("etcd", "http://127.0.0.1:2381", "http://0.0.0.0:2381");
     configure("podSubnet: 10.244.0.0/16", "podSubnet: 10.245.0.0/16");
     assertThat(checked())
-        .contains("and https://oidc.example.org to https://kubernetes.default.svc.cluster.local")
+        .contains(
+            "from https://oidc.example.org and https://kubernetes.default.svc.cluster.local to")
         .contains("--listen-metrics-urls of etcd from http://0.0.0.0:2381 to http://127.0.0.1:2381")
         .contains("--cluster-cidr of kube-controller-manager from 10.244.0.0/16 to 10.245.0.0/16");
+  }
+
+  /** kubeadm#3026: a load balancer on the same machine, and the port that it shares. */
+  @Test
+  void an_address_of_the_node_is_kept() {
+    edit(
+        "kube-apiserver",
+        "--secure-port=6443",
+        "--secure-port=6443\n    - --bind-address=172.30.1.11");
+    assertThat(RevertedSettings.REFUSED.run(SimulatedGround.on(cluster, folder)))
+        .isEqualTo("0 checks passed");
+    new KubeadmDistribution().upgrade().applyToControlPlane(shell(), cluster.kubernetes().client());
+    assertThat(new String(shell().read("/etc/kubernetes/manifests/kube-apiserver.yaml"), UTF_8))
+        .contains("--bind-address=172.30.1.11\n    image: ");
+  }
+
+  @Test
+  void another_first_issuer_is_refused() {
+    String issuer = "    - --service-account-issuer=";
+    String own = "{name: service-account-issuer, value: 'https://oidc.example.org'}";
+    String usual = own.replace("oidc.example.org", "kubernetes.default.svc.cluster.local");
+    edit("kube-apiserver", issuer, issuer + "https://oidc.example.org\n" + issuer);
+    String grace = "  - name: shutdown-watch-termination-grace-period";
+    configure(grace, "  - %s\n  - %s\n%s".formatted(usual, own, grace));
+    assertThat(checked()).contains("changes --service-account-issuer");
+    configure(usual + "\n  - " + own, own + "\n  - " + usual);
+    assertThat(checked()).doesNotContain("issuer");
+    assertThat(new KubeadmDistribution().upgrade().manualFlags(shell()))
+        .contains(
+            "--service-account-issuer=https://oidc.example.org as the first issuer of kube-apiserver");
   }
 
   @Test
@@ -186,7 +216,7 @@ class ManifestPreflightTest {
   }
 
   @Test
-  void an_sni_certificate_is_listed() {
+  void an_sni_certificate_is_listed_or_reported_as_missing() {
     shell()
         .write(
             "/etc/kubernetes/pki/sni.crt",
@@ -198,6 +228,13 @@ class ManifestPreflightTest {
         "--secure-port=6443\n    - --tls-sni-cert-key=/etc/kubernetes/pki/sni.crt,/etc/kubernetes/pki/sni.key");
     assertThat(new KubeadmDistribution().certificates().inUse(shell(), NodeRole.CONTROL_PLANE))
         .anyMatch(each -> each.name().equals("sni.crt"));
+    OperationContext context = SimulatedGround.on(cluster, folder);
+    assertThat(CertificateReport.missing(context)).isEmpty();
+    shell().run(RequiredCommand.remove("/etc/kubernetes/pki/sni.crt"));
+    assertThat(CertificateReport.missing(context))
+        .singleElement()
+        .asString()
+        .contains("cp-1", "sni.crt");
   }
 
   @Test

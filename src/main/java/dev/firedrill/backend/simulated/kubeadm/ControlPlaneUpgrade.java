@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Upgrades the static pods and the addons of a control plane node. */
 final class ControlPlaneUpgrade {
@@ -32,12 +33,13 @@ final class ControlPlaneUpgrade {
     Certificates certificates = new Certificates(session, target, address);
     StaticPods pods = new StaticPods(session, certificates);
     if (target.external().isEmpty()) {
-      etcd(pods, manifests.etcd(List.of()));
+      etcd(pods, withFlags("etcd", manifests.etcd(List.of())));
     }
     session.say(
         "[upgrade/staticpods] Writing new Static Pod manifests to"
             + " \"/etc/kubernetes/tmp/kubeadm-upgraded-manifests\"");
-    Manifests.CONTROL_PLANE.forEach(each -> pods.replace(each, manifests.of(each)));
+    Manifests.CONTROL_PLANE.forEach(
+        each -> pods.replace(each, withFlags(each, manifests.of(each))));
     certificates.renewKubeconfig(Paths.ADMIN);
     if (session.files().exists(Paths.SUPER_ADMIN)) {
       certificates.renewKubeconfig(Paths.SUPER_ADMIN);
@@ -114,16 +116,32 @@ final class ControlPlaneUpgrade {
     KubeletStart.removeFlags(session);
   }
 
-  /** Of the files in {@code --patches}, only a merge patch for the kubelet is simulated. */
   private static String patched(Session session, String yaml) {
+    return patch(session, "kubeletconfiguration+merge.json")
+        .map(patch -> Documents.yaml(ObjectMerge.mergePatch(tree(yaml), patch)))
+        .orElse(yaml);
+  }
+
+  private String withFlags(String component, String manifest) {
+    String appended =
+        patch(session, component + "+json.json").stream()
+            .flatMap(JsonNode::valueStream)
+            .map(each -> "    - " + each.path("value").asText() + "\n")
+            .collect(Collectors.joining());
+    return manifest.replace("    image: ", appended + "    image: ");
+  }
+
+  /**
+   * A file in {@code --patches}. Only a merge patch for the kubelet, and a JSON patch that appends
+   * flags, are simulated.
+   */
+  private static Optional<JsonNode> patch(Session session, String name) {
     return session.argv().stream()
         .filter(argument -> argument.startsWith("--patches="))
-        .map(argument -> argument.split("=", 2)[1] + "/kubeletconfiguration+merge.json")
+        .map(argument -> argument.split("=", 2)[1] + "/" + name)
         .filter(session.files()::exists)
         .findFirst()
-        .map(file -> ObjectMerge.mergePatch(tree(yaml), tree(session.text(file))))
-        .map(Documents::yaml)
-        .orElse(yaml);
+        .map(file -> tree(session.text(file)));
   }
 
   private static JsonNode tree(String yaml) {
