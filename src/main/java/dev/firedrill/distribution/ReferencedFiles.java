@@ -4,9 +4,14 @@ import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.ports.NodeShell;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,7 +22,7 @@ public final class ReferencedFiles {
   /** The keys with a file in kubeconfigs, and in the settings of admission and registries. */
   private static final Pattern REFERENCE =
       Pattern.compile(
-          "\\b(?:path|kubeconfig|kubeConfigFile|tokenFile|certificate-authority|client-certificate"
+          "\\b(path|kubeconfig|kubeConfigFile|tokenFile|certificate-authority|client-certificate"
               + "|client-key|caBundle|clientCert|clientKey|ca_file|cert_file|key_file)"
               + "\"?: *[\"']?([\\w./-]{1,250})(?=[\"',}\\s]|$)");
 
@@ -38,6 +43,33 @@ public final class ReferencedFiles {
     Map<String, byte[]> found = new LinkedHashMap<>();
     paths.forEach(path -> follow(Path.of(path), read, found));
     return found;
+  }
+
+  /**
+   * The paths, and the files that the program reads because these name them. The key {@code path}
+   * also has other meanings, so it counts only in the settings of admission. Comments do not count.
+   *
+   * @param read returns the content of a path; empty if it is no file
+   */
+  public static Stream<String> required(
+      List<String> paths, Function<String, Optional<byte[]>> read) {
+    Set<String> required = new LinkedHashSet<>(paths);
+    Deque<String> unread = new ArrayDeque<>(required);
+    while (!unread.isEmpty()) {
+      String file = unread.remove();
+      String text =
+          new String(read.apply(file).orElse(new byte[0]), StandardCharsets.UTF_8)
+              .replaceAll("#.*", "");
+      REFERENCE
+          .matcher(text)
+          .results()
+          .filter(each -> !each.group(1).equals("path") || text.contains("AdmissionConfiguration"))
+          .filter(each -> !each.group(2).equals("null"))
+          .map(each -> Path.of(file).resolveSibling(each.group(2)).normalize().toString())
+          .filter(required::add)
+          .forEach(unread::add);
+    }
+    return required.stream();
   }
 
   /** The content of a path on the node; empty if it is no regular file. */
@@ -64,7 +96,7 @@ public final class ReferencedFiles {
               REFERENCE
                   .matcher(new String(content, StandardCharsets.UTF_8))
                   .results()
-                  .forEach(each -> follow(file.resolveSibling(each.group(1)), read, found));
+                  .forEach(each -> follow(file.resolveSibling(each.group(2)), read, found));
             });
   }
 }

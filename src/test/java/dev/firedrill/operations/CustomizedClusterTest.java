@@ -241,7 +241,8 @@ class CustomizedClusterTest {
         "--secure-port=6443",
         "--secure-port=6443\n    - --oidc-ca-file=" + file);
     pass(Duration.ofMinutes(1));
-    assertThatThrownBy(() -> preflight.run(context)).hasMessageNotContaining("cannot restart");
+    assertThatThrownBy(() -> preflight.run(context))
+        .hasMessageNotContaining("needs after a restart");
     RequiredCommand.run(shell(), RequiredCommand.remove(file));
     assertThatThrownBy(() -> preflight.run(context)).hasMessageContaining(file + ", without which");
     new BackUpEtcd().run(context);

@@ -88,15 +88,7 @@ final class SshReleases implements ReleaseSource {
       SshShell shell = shells.apply(machine.name());
       List<String> missing = missingFiles(version, Architecture.of(shell));
       updatedByApt(shell).ifPresent(missing::add);
-      installation.programs().stream()
-          .map(program -> installation.path(shell, program).replaceFirst("/[^/]*$", "/"))
-          .distinct()
-          .filter(place -> !shell.run(Command.of("test", "-w", place)).succeeded())
-          .forEach(
-              place ->
-                  missing.add(
-                      "node %s: %s is not writable; mount it read-write"
-                          .formatted(machine.name(), place)));
+      missing.addAll(notReplaceable(shell));
       if (machine.role() == NodeRole.CONTROL_PLANE) {
         installation.tools().stream()
             .filter(tool -> shell.find(tool).isEmpty())
@@ -110,6 +102,22 @@ final class SshReleases implements ReleaseSource {
     } catch (NodeUnreachable e) {
       return List.of();
     }
+  }
+
+  private List<String> notReplaceable(SshShell shell) {
+    List<String> problems = new ArrayList<>();
+    for (Component program : installation.programs()) {
+      String path = installation.path(shell, program);
+      String place = path.replaceFirst("/[^/]*$", "/");
+      if (!shell.run(Command.of("test", "-w", place)).succeeded()) {
+        problems.add(place + " is not writable; mount it read-write");
+      } else if (shell.run(Command.of("head", "-c", "2", path)).stdout().equals("#!")) {
+        problems.add(
+            path
+                + " is a script, which the upgrade would replace; put the program in its place, and its settings into the service");
+      }
+    }
+    return problems.stream().map(each -> "node " + shell.node() + ": " + each).toList();
   }
 
   /** The packages that apt can update at any time, and so replace the programs of the release. */

@@ -163,13 +163,24 @@ final class K3sOptions {
         .flatMap(each -> paths(each.getValue()));
   }
 
-  /** The files without which k3s does not start. An agent ignores the options of servers. */
+  /** The file with the settings of registries; empty if it does not exist. */
+  Optional<String> registries() {
+    return Optional.of(value("private-registry").orElse(flavor.etc() + "/registries.yaml"))
+        .filter(file -> RequiredCommand.isFile(node, file));
+  }
+
+  /** The files that k3s reads at its start. An agent ignores the options of servers. */
   Stream<String> inputs(NodeRole role) {
     boolean server = role == NodeRole.CONTROL_PLANE;
     Stream<String> own =
         Stream.of(
-                "token-file", "flannel-conf", "flannel-cni-conf", "resolv-conf", "agent-token-file")
-            .filter(name -> server || !name.startsWith("agent"))
+                "token-file",
+                "flannel-conf",
+                "flannel-cni-conf",
+                "resolv-conf",
+                "agent-token-file",
+                "etcd-s3-endpoint-ca")
+            .filter(name -> server || !name.matches("(agent|etcd)-.*"))
             .flatMap(name -> value(name).stream());
     Stream<String> ofComponents =
         settings().stream()
@@ -177,7 +188,11 @@ final class K3sOptions {
             .flatMap(each -> each.values().entrySet().stream())
             .filter(flag -> ReferencedFiles.isInput(flag.getKey()))
             .map(Map.Entry::getValue);
-    return Stream.concat(own, ofComponents).flatMap(K3sOptions::paths).distinct().sorted();
+    return Stream.of(own, ofComponents, registries().stream())
+        .flatMap(each -> each)
+        .flatMap(K3sOptions::paths)
+        .distinct()
+        .sorted();
   }
 
   private static Stream<String> paths(String value) {

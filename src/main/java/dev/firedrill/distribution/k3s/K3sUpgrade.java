@@ -3,6 +3,7 @@ package dev.firedrill.distribution.k3s;
 import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.commandline.UnexpectedContent;
 import dev.firedrill.distribution.ConfigurationFile;
+import dev.firedrill.distribution.ReferencedFiles;
 import dev.firedrill.distribution.Upgrade;
 import dev.firedrill.model.Component;
 import dev.firedrill.model.NodeRole;
@@ -10,6 +11,7 @@ import dev.firedrill.model.Version;
 import dev.firedrill.ports.NodeShell;
 import dev.firedrill.release.ComponentSettings;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -38,7 +40,17 @@ record K3sUpgrade(Flavor flavor) implements Upgrade {
 
   @Override
   public List<ComponentSettings> settings(NodeShell node, NodeRole role) {
-    return flavor.options(node).settings().stream()
+    K3sOptions options = flavor.options(node);
+    // Throws if the file is no YAML, because k3s does not start then.
+    options
+        .registries()
+        .ifPresent(
+            file ->
+                ConfigurationFile.parse(
+                    flavor.toString(),
+                    file + " on node " + node.node(),
+                    new String(node.read(file), StandardCharsets.UTF_8)));
+    return options.settings().stream()
         .flatMap(flags -> Stream.concat(Stream.of(flags), files(node, flags)))
         .toList();
   }
@@ -59,9 +71,8 @@ record K3sUpgrade(Flavor flavor) implements Upgrade {
 
   @Override
   public List<String> missingFiles(NodeShell machine, NodeRole role) {
-    return flavor
-        .options(machine)
-        .inputs(role)
+    return ReferencedFiles.required(
+            flavor.options(machine).inputs(role).toList(), ReferencedFiles.withoutKeys(machine))
         .filter(file -> !RequiredCommand.exists(machine, file))
         .toList();
   }

@@ -22,7 +22,12 @@ final class NamedFiles {
   static List<String> missingOn(NodeShell node) {
     return SavedSettings.PROGRAMS.stream()
         .flatMap(program -> StaticPod.find(node, program).stream())
-        .flatMap(pod -> inContainer(pod).flatMap(path -> pod.mountedFrom(path).stream()))
+        .flatMap(
+            pod ->
+                ReferencedFiles.required(
+                        inContainer(pod).toList(),
+                        path -> ReferencedFiles.withoutKeys(node).apply(pod.onNode(path)))
+                    .flatMap(path -> pod.mountedFrom(path).stream()))
         .distinct()
         .filter(file -> !RequiredCommand.exists(node, file))
         .toList();

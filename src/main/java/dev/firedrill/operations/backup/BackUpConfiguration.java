@@ -57,7 +57,7 @@ public record BackUpConfiguration() implements Operation {
           .forEach(
               file ->
                   advice.add(
-                      "node %s: an option names %s, which does not exist; restore it and back up again"
+                      "node %s: a setting names %s, which does not exist; restore it and back up again"
                           .formatted(node, file)));
     }
     taken.commit();

@@ -75,7 +75,7 @@ public record CertificateReport(Instant at, Duration within, List<Entry> entries
     return new CertificateReport(now, within, entries);
   }
 
-  /** One message for each certificate file that an option names and that does not exist. */
+  /** One message for each certificate file that a setting names and that does not exist. */
   public static List<String> missing(OperationContext context) {
     List<String> missing = new ArrayList<>();
     for (Machine machine : context.cluster().topology().machines()) {
@@ -86,7 +86,7 @@ public record CertificateReport(Instant at, Duration within, List<Entry> entries
               .missingFiles(context.shell(machine.name()), machine.role())) {
         if (file.matches(".*\\.(crt|cert|pem)")) {
           missing.add(
-              "node %s: an option names %s, which does not exist; restore the file, or remove the option"
+              "node %s: a setting names %s, which does not exist; restore the file, or remove the setting"
                   .formatted(machine.name(), file));
         }
       }

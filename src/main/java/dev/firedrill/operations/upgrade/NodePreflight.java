@@ -144,7 +144,7 @@ final class NodePreflight {
                     "files that options name",
                     "node " + machine.name(),
                     false,
-                    "the file %s, without which the node cannot restart; restore it, or remove its option"
+                    "the file %s, which the node needs after a restart; restore it, or remove the setting that names it"
                         .formatted(file),
                     "no such file"));
   }

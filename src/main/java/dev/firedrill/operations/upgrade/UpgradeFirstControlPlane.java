@@ -49,7 +49,7 @@ public record UpgradeFirstControlPlane(NodeName name, Version to) implements Ope
           "upgrading the control plane on node " + name,
           "it to run " + to,
           String.valueOf(failed.getMessage()),
-          "run preflight; it finds what the new version refuses");
+          "read the log of the node with journalctl; if the API server answers, also run preflight");
     }
     NodeUpgrade.awaitHealthy(context, name, to);
     return "the control plane on node " + name + " runs " + to;

@@ -42,8 +42,8 @@ class SshReleasesTest {
   void serve() throws Exception {
     server = TestSshServer.start(folder.resolve("server"));
     server.program("dpkg-query", "exit 1");
-    server.program("kubeadm", "true");
-    server.program("kubectl", "true");
+    Files.writeString(server.program("kubeadm", "true"), "a program");
+    Files.writeString(server.program("kubectl", "true"), "a program");
     connection = server.connection();
     release = Files.createDirectories(folder.resolve("releases/v1.30.4"));
     installed = Files.createDirectories(folder.resolve("bin"));
@@ -117,6 +117,13 @@ class SshReleasesTest {
     assertThat(releases.missing(TO)).isEmpty();
     assertThat(releases.has(TO)).isTrue();
     assertThat(releases.has(Version.parse("v1.30.5"))).isFalse();
+  }
+
+  @Test
+  void a_script_that_starts_a_program_is_not_replaced() throws IOException {
+    complete();
+    Files.writeString(installed.resolve("kubelet"), "#!/bin/sh\nexec /opt/kubelet \"$@\"");
+    assertThat(releases.missing(TO)).singleElement().asString().contains("kubelet is a script");
   }
 
   @Test

@@ -120,11 +120,11 @@ final class TestSshServer implements AutoCloseable {
   }
 
   /** Installs a program that overrides the machine's program with that name. */
-  void program(String name, String script) throws IOException {
+  Path program(String name, String script) throws IOException {
     Files.createDirectories(programs());
     Path file = programs().resolve(name);
     Files.writeString(file, "#!/bin/sh\n" + script + "\n");
-    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+    return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 
   SshConnection connection() {

@@ -168,6 +168,29 @@ class K3sOptionsTest {
   }
 
   @Test
+  void files_that_other_files_name_are_missed() {
+    file(Flavor.K3S.config(), "kube-apiserver-arg: [admission-control-config-file=/k/psa.yaml]");
+    file(
+        "/k/psa.yaml",
+        """
+        kind: AdmissionConfiguration
+        # plugins: [{name: Old, path: old.yaml}]
+        plugins: [{name: EventRateLimit, path: rate.yaml}, {name: Hook, path: hook.yaml}, {path: null}]
+        """);
+    file("/k/hook.yaml", "{kubeConfigFile: /k/hook.conf, path: /healthz}");
+    file("/etc/rancher/k3s/registries.yaml", "configs: {a: {tls: {key_file: /k/pull.key}}}");
+    assertThat(new K3sUpgrade(Flavor.K3S).missingFiles(shell, NodeRole.CONTROL_PLANE))
+        .containsExactlyInAnyOrder("/k/rate.yaml", "/k/hook.conf", "/k/pull.key");
+  }
+
+  @Test
+  void registries_that_are_no_yaml_are_refused() {
+    file("/etc/rancher/k3s/registries.yaml", "mirrors:\n\tdocker.io: {}\n");
+    assertThatThrownBy(() -> new K3sUpgrade(Flavor.K3S).settings(shell, NodeRole.WORKER))
+        .hasMessageContaining("registries.yaml");
+  }
+
+  @Test
   void a_certificate_that_a_flag_names_is_read() {
     file(Flavor.K3S.config(), "kube-apiserver-arg: [oidc-ca-file=/srv/oidc.crt]");
     file("/data/k3s/agent", "");
