@@ -244,7 +244,8 @@ class CustomizedClusterTest {
     assertThatThrownBy(() -> preflight.run(context))
         .hasMessageNotContaining("needs after a restart");
     RequiredCommand.run(shell(), RequiredCommand.remove(file));
-    assertThatThrownBy(() -> preflight.run(context)).hasMessageContaining(file + ", without which");
+    assertThatThrownBy(() -> preflight.run(context))
+        .hasMessageContaining(file + ", which the node needs");
     new BackUpEtcd().run(context);
     assertThat(new BackUpConfiguration().run(context)).contains(file + ", which does not exist");
   }
