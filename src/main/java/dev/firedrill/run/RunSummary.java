@@ -152,8 +152,8 @@ public record RunSummary(
     if (objective != null && objectiveLimitSeconds != null) {
       lines.add("objective  %s: the limit is %s".formatted(objective, text(objectiveLimitSeconds)));
     }
-    lines.add(
-        "took       " + took() + (simulated && tookSeconds != null ? " of simulated time" : ""));
+    String scope = simulated ? " of simulated time" : ", without the steps before and after";
+    lines.add("took       " + took() + (tookSeconds == null ? "" : scope));
     lines.add("requests   " + requestsText());
     lines.add("API gap    " + (longestApiGapSeconds == null ? "not measured" : gap()));
     lines.add("data loss  " + dataLoss());

@@ -127,7 +127,7 @@ final class ManifestPatch {
     if (OWN_PATHS.contains(request.path("path").asText())) {
       request.remove("path");
     }
-    if (listening.isEmpty()) {
+    if (listening.isEmpty() || request.path("host").asText().matches("127\\.0\\.0\\.1|::1")) {
       request.remove("host");
     }
     if (Stream.of("tcpSocket", "exec", "grpc").anyMatch(probe::has)) {

@@ -59,7 +59,7 @@ public sealed interface Attempt {
     } catch (NodeUnreachable silent) {
       return new Failed(
           silent.getMessage()
-              + ". Next: repair the machine, or create a lost one again with replace-machines");
+              + ". Next: repair the connection or the machine; in a scenario, the step replace-machines creates a lost one again");
     } catch (KubernetesClientException refused) {
       return new Failed(ApiRefusal.message(refused));
     }
