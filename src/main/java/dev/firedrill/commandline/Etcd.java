@@ -36,6 +36,11 @@ public final class Etcd {
     return etcdctl(credentials, "endpoint", "status", "--write-out", "json");
   }
 
+  /** Prints the value of a key; nothing if the key does not exist. */
+  public static String[] value(Credentials credentials, String key) {
+    return etcdctl(credentials, "get", key, "--print-value-only");
+  }
+
   /** Removes every alarm, even if its cause still exists, and prints the removed alarms. */
   public static String[] disarm(Credentials credentials) {
     return etcdctl(credentials, "alarm", "disarm");

@@ -34,4 +34,14 @@ public final class Sqlite {
   public static Command facts(String database) {
     return Command.of("sqlite3", "-readonly", database, FACTS).within(LONG);
   }
+
+  /**
+   * Prints the newest value of a key; nothing if the key never existed.
+   *
+   * @param key a key without quotes
+   */
+  public static Command value(String database, String key) {
+    String query = "SELECT value FROM kine WHERE name = '%s' ORDER BY id DESC LIMIT 1";
+    return Command.of("sqlite3", "-readonly", database, query.formatted(key));
+  }
 }

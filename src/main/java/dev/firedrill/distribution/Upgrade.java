@@ -141,6 +141,9 @@ public interface Upgrade {
   /** The files that the options of a machine name, and that it does not have. */
   List<String> missingFiles(NodeShell machine, NodeRole role);
 
+  /** The reasons why a node that runs now would not return as the same node after a restart. */
+  List<UpgradeConflict> restartConflicts(NodeShell node, NodeRole role);
+
   /** How the kubelet on that node differs from the configuration that all kubelets share. */
   default List<UpgradeConflict> kubeletSettings(NodeShell node, KubernetesClient client) {
     return List.of();

@@ -96,8 +96,7 @@ public final class K3sDistribution implements Distribution {
           "an external database (datastore-endpoint), which Firedrill cannot back up",
           "use the tools of that database; \"firedrill rehearse\" works with this cluster too");
     }
-    // A server with SQLite has the folder of etcd too, with only a name in it.
-    if (RequiredCommand.exists(controlPlane, paths.etcd() + "/member")) {
+    if (RequiredCommand.exists(controlPlane, paths.etcdMember())) {
       return Datastore.ETCD;
     }
     if (RequiredCommand.exists(controlPlane, paths.sqlite())) {

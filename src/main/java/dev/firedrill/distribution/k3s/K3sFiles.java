@@ -69,6 +69,11 @@ record K3sFiles(Flavor flavor, String program, String data) {
     return db() + "/etcd";
   }
 
+  /** Exists only with etcd. A server with SQLite has the folder above it too. */
+  String etcdMember() {
+    return etcd() + "/member";
+  }
+
   /** The database of a server without etcd. */
   String sqlite() {
     return db() + "/state.db";

@@ -10,6 +10,7 @@ import dev.firedrill.model.NodeRole;
 import dev.firedrill.ports.NodeShell;
 import dev.firedrill.release.ComponentSettings;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,11 +46,17 @@ final class K3sOptions {
           "_NODE_NAME",
           "token-file",
           "_TOKEN_FILE",
+          "agent-token-file",
+          "_AGENT_TOKEN_FILE",
+          "resolv-conf",
+          "_RESOLV_CONF",
+          "vpn-auth-file",
+          "_VPN_AUTH_FILE",
           SERVER,
           "_URL");
 
   private static final Map<String, String> SHORT =
-      Map.of("c", CONFIG, "d", "data-dir", "s", SERVER);
+      Map.of("c", CONFIG, "d", "data-dir", "s", SERVER, "t", "token");
 
   private final Flavor flavor;
   private final NodeShell node;
@@ -142,6 +149,16 @@ final class K3sOptions {
         .filter(value -> !value.isEmpty());
   }
 
+  /** The token in the settings. A token file overrides the option. */
+  Optional<String> token() {
+    return value("token-file")
+        .flatMap(file -> RequiredCommand.readIfPresent(node, file))
+        .map(content -> new String(content, StandardCharsets.UTF_8))
+        .or(() -> value("token"))
+        .or(() -> Optional.ofNullable(unit.environment().get(flavor.name() + "_TOKEN")))
+        .filter(token -> !token.isBlank());
+  }
+
   /** The files that contain the options. */
   List<String> sources() {
     return List.copyOf(sources);
@@ -178,6 +195,7 @@ final class K3sOptions {
                 "flannel-conf",
                 "flannel-cni-conf",
                 "resolv-conf",
+                "vpn-auth-file",
                 "agent-token-file",
                 "etcd-s3-endpoint-ca")
             .filter(name -> server || !name.matches("(agent|etcd)-.*"))

@@ -5,6 +5,7 @@ import dev.firedrill.commandline.UnexpectedContent;
 import dev.firedrill.distribution.ConfigurationFile;
 import dev.firedrill.distribution.ReferencedFiles;
 import dev.firedrill.distribution.Upgrade;
+import dev.firedrill.distribution.UpgradeConflict;
 import dev.firedrill.model.Component;
 import dev.firedrill.model.NodeRole;
 import dev.firedrill.model.Version;
@@ -75,6 +76,11 @@ record K3sUpgrade(Flavor flavor) implements Upgrade {
             flavor.options(machine).inputs(role).toList(), ReferencedFiles.withoutKeys(machine))
         .filter(file -> !RequiredCommand.exists(machine, file))
         .toList();
+  }
+
+  @Override
+  public List<UpgradeConflict> restartConflicts(NodeShell node, NodeRole role) {
+    return new K3sNextStart(node, flavor.options(node)).conflicts(role);
   }
 
   @Override

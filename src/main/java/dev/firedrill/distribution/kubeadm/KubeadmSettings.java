@@ -3,8 +3,10 @@ package dev.firedrill.distribution.kubeadm;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.firedrill.commandline.RequiredCommand;
 import dev.firedrill.commandline.SystemdUnit;
+import dev.firedrill.distribution.ChangedNodeName;
 import dev.firedrill.distribution.ConfigurationFile;
 import dev.firedrill.distribution.ReferencedFiles;
+import dev.firedrill.distribution.UpgradeConflict;
 import dev.firedrill.model.NodeRole;
 import dev.firedrill.ports.NodeShell;
 import dev.firedrill.release.ComponentSettings;
@@ -72,6 +74,13 @@ final class KubeadmSettings {
     all.putIfAbsent("config", KubeadmFiles.KUBELET_CONFIGURATION);
     ConfigurationFile.namedBy("kubelet", all, node).forEach(found::add);
     return found;
+  }
+
+  /** The conflict if the kubelet would start with another name than its node has. */
+  static Optional<UpgradeConflict> changedName(NodeShell node) {
+    String flag = "hostname-override";
+    Optional<String> name = effective(kubelet(node), flag, flag).filter(value -> !value.isEmpty());
+    return ChangedNodeName.on(node, "--" + flag + " of the kubelet", name);
   }
 
   /** The files of the kubelet's service and settings, and the files that these name, by path. */

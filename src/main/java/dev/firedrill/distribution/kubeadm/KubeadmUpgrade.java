@@ -100,6 +100,11 @@ final class KubeadmUpgrade implements Upgrade {
   }
 
   @Override
+  public List<UpgradeConflict> restartConflicts(NodeShell node, NodeRole role) {
+    return KubeadmSettings.changedName(node).stream().toList();
+  }
+
+  @Override
   public List<ReplacedFlag> replacedFlags(NodeShell controlPlane, KubernetesClient client) {
     return KubeadmSettings.configuration(client)
         .map(stored -> ManualFlags.replaced(controlPlane, stored))

@@ -58,6 +58,7 @@ final class NodePreflight {
       if (machine.role() != NodeRole.ETCD) {
         inService(machine);
         service(machine);
+        restart(machine);
       }
       files(machine);
       certificates(machine);
@@ -131,6 +132,17 @@ final class NodePreflight {
             wanted ->
                 checks.check(
                     "service", "node " + machine.name(), false, wanted, "no such service"));
+  }
+
+  /** The machines of a rehearsal have just started. */
+  private void restart(Machine machine) {
+    if (!context.cluster().isRehearsal()) {
+      context
+          .distribution()
+          .upgrade()
+          .restartConflicts(context.shell(machine.name()), machine.role())
+          .forEach(found -> checks.conflict("next start", found.object(), found));
+    }
   }
 
   private void files(Machine machine) {

@@ -4,6 +4,9 @@ import static dev.firedrill.backend.containers.RealClusterOverSsh.firedrill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.firedrill.commandline.RequiredCommand;
+import dev.firedrill.distribution.Upgrade;
+import dev.firedrill.distribution.UpgradeConflict;
+import dev.firedrill.distribution.kubeadm.KubeadmDistribution;
 import dev.firedrill.model.Machine;
 import dev.firedrill.model.NodeName;
 import dev.firedrill.model.NodeRole;
@@ -173,6 +176,21 @@ class CustomizedRealClusterTest {
     new RenewKubeletCertificate(SECOND).run(cluster.context());
     assertThat(CertificateReport.of(cluster.context(), Duration.ofDays(30)).alerts()).isEmpty();
     new AwaitNode(SECOND, TestEngine.OLD).run(cluster.context());
+  }
+
+  @Test
+  void a_kubelet_that_would_start_with_another_name_is_found() {
+    NodeShell node = cluster.shell(FIRST);
+    Upgrade upgrade = new KubeadmDistribution().upgrade();
+    String file = "/var/lib/kubelet/kubeadm-flags.env";
+    byte[] before = node.read(file);
+    RequiredCommand.run(node, Command.of("sed", "-i", "s/--hostname-override=[a-z0-9.-]*//", file));
+    List<UpgradeConflict> found = upgrade.restartConflicts(node, NodeRole.CONTROL_PLANE);
+    node.write(file, before, "0644");
+    assertThat(found)
+        .extracting(UpgradeConflict::observed)
+        .containsExactly("the host name ip-10-0-0-11");
+    assertThat(upgrade.restartConflicts(node, NodeRole.CONTROL_PLANE)).isEmpty();
   }
 
   /** kubeadm#3044. */

@@ -4,6 +4,7 @@ import static dev.firedrill.backend.containers.RealClusterOverSsh.firedrill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.firedrill.commandline.RequiredCommand;
+import dev.firedrill.distribution.Upgrade;
 import dev.firedrill.distribution.k3s.K3sDistribution;
 import dev.firedrill.model.Component;
 import dev.firedrill.model.Machine;
@@ -14,6 +15,7 @@ import dev.firedrill.operations.node.AwaitNode;
 import dev.firedrill.ports.Command;
 import dev.firedrill.ports.NodeShell;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -98,6 +100,7 @@ class InstalledK3sRealClusterTest {
           .contains("/var/k3s/server/tls/client-admin.crt", "/var/k3s/agent/client-kubelet.crt");
       assertThat(firedrill("preflight", inventory, "--to=v1.30.3"))
           .contains("is not a release of k3s");
+      refusesNewerPasswords(cluster);
       assertThat(
               firedrill(
                   "upgrade",
@@ -112,6 +115,21 @@ class InstalledK3sRealClusterTest {
               RequiredCommand.exists(cluster.shell(SERVER.name()), "/var/lib/rancher/k3s/server"))
           .isFalse();
     }
+  }
+
+  /** k3s writes the file again if it gets an agent token later. Its next start then fails. */
+  private static void refusesNewerPasswords(RealClusterOverSsh cluster) {
+    NodeShell server = cluster.shell(SERVER.name());
+    Upgrade upgrade = new K3sDistribution().upgrade();
+    String file = "/var/k3s/server/cred/passwd";
+    byte[] before = server.read(file);
+    server.write(file, "later,node,node,k3s:agent\n".getBytes(StandardCharsets.UTF_8), "0600");
+    assertThat(upgrade.restartConflicts(server, NodeRole.CONTROL_PLANE))
+        .singleElement()
+        .asString()
+        .contains(file, "a newer file");
+    server.write(file, before, "0600");
+    assertThat(upgrade.restartConflicts(server, NodeRole.CONTROL_PLANE)).isEmpty();
   }
 
   private static void install(NodeShell node, String unit, String arguments) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.firedrill.distribution.UpgradeConflict;
 import dev.firedrill.model.Datastore;
 import dev.firedrill.model.NodeRole;
 import dev.firedrill.release.ComponentSettings;
@@ -181,6 +182,34 @@ class K3sOptionsTest {
     file("/etc/rancher/k3s/registries.yaml", "configs: {a: {tls: {key_file: /k/pull.key}}}");
     assertThat(new K3sUpgrade(Flavor.K3S).missingFiles(shell, NodeRole.CONTROL_PLANE))
         .containsExactlyInAnyOrder("/k/rate.yaml", "/k/hook.conf", "/k/pull.key");
+  }
+
+  private List<String> nextStart(NodeRole role) {
+    return new K3sUpgrade(Flavor.K3S)
+        .restartConflicts(shell, role).stream().map(UpgradeConflict::observed).toList();
+  }
+
+  @Test
+  void an_agent_needs_its_name_and_its_password_for_the_next_start() {
+    shell.answering("uname -n", "Renamed\n");
+    assertThat(nextStart(NodeRole.WORKER)).containsExactly("the host name renamed", "no such file");
+    file(Flavor.K3S.config(), "node-name: cp-1");
+    file(K3sFiles.NODE_PASSWORD, "secret");
+    assertThat(nextStart(NodeRole.WORKER)).isEmpty();
+  }
+
+  @Test
+  void a_server_needs_its_present_token_for_the_next_start() {
+    file("/data/k3s/server/token", "K10ab12::server:new\n");
+    file(UNIT + ".env", "K3S_TOKEN='old'\nK3S_AGENT_TOKEN_FILE=/srv/agents\n");
+    assertThat(nextStart(NodeRole.CONTROL_PLANE)).contains("another token");
+    assertThat(new K3sUpgrade(Flavor.K3S).missingFiles(shell, NodeRole.CONTROL_PLANE))
+        .containsExactly("/srv/agents");
+    file(Flavor.K3S.config(), "token: new");
+    assertThat(nextStart(NodeRole.CONTROL_PLANE))
+        .singleElement()
+        .asString()
+        .contains("bootstrap data", "cannot be read");
   }
 
   @Test
