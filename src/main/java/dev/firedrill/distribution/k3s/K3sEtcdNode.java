@@ -40,7 +40,7 @@ record K3sEtcdNode(Flavor flavor) implements EtcdNode {
 
   @Override
   public boolean hasData(NodeShell controlPlane) {
-    return RequiredCommand.exists(controlPlane, flavor.files(controlPlane).etcd() + "/member");
+    return RequiredCommand.exists(controlPlane, flavor.files(controlPlane).etcdMember());
   }
 
   @Override
