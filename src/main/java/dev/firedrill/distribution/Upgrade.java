@@ -163,4 +163,9 @@ public interface Upgrade {
   default List<UpgradeConflict> revertedObjects(KubernetesClient client) {
     return List.of();
   }
+
+  /** The operator's manifests that each node applies at its start, if their copies differ. */
+  default List<UpgradeConflict> differentManifests(List<NodeShell> controlPlanes) {
+    return List.of();
+  }
 }

@@ -132,7 +132,7 @@ class K3sBackup implements Backup {
     K3sFiles files = options.files();
     List<String> paths = new ArrayList<>(options.sources());
     paths.add(files.encryption());
-    options.registries().ifPresent(paths::add);
+    options.inputs(role).forEach(paths::add);
     options.named().forEach(paths::add);
     SortedMap<String, byte[]> found =
         new TreeMap<>(ReferencedFiles.read(paths.stream(), ReferencedFiles.on(controlPlane)));

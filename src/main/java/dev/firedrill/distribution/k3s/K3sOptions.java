@@ -11,6 +11,7 @@ import dev.firedrill.ports.NodeShell;
 import dev.firedrill.release.ComponentSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -205,12 +206,25 @@ final class K3sOptions {
             .filter(each -> server || each.program().matches("kubelet|kube-proxy"))
             .flatMap(each -> each.values().entrySet().stream())
             .filter(flag -> ReferencedFiles.isInput(flag.getKey()))
-            .map(Map.Entry::getValue);
+            .flatMap(flag -> absolute(flag, server ? files().server() : "/"));
     return Stream.of(own, ofComponents, registries().stream())
         .flatMap(each -> each)
         .flatMap(K3sOptions::paths)
         .distinct()
         .sorted();
+  }
+
+  /**
+   * The files in the value of a flag. An SNI certificate has host names after a colon.
+   *
+   * @param folder the working directory of k3s
+   */
+  private static Stream<String> absolute(Map.Entry<String, String> flag, String folder) {
+    return flag.getKey().matches("runtime-config|.*profile")
+        ? Stream.empty()
+        : Stream.of(flag.getValue().replaceFirst(":.*", "").split(","))
+            .filter(path -> !path.matches("|true|false"))
+            .map(path -> Path.of(folder).resolve(path).normalize().toString());
   }
 
   private static Stream<String> paths(String value) {

@@ -7,14 +7,22 @@ import dev.firedrill.distribution.ReferencedFiles;
 import dev.firedrill.distribution.Upgrade;
 import dev.firedrill.distribution.UpgradeConflict;
 import dev.firedrill.model.Component;
+import dev.firedrill.model.NodeName;
 import dev.firedrill.model.NodeRole;
+import dev.firedrill.model.Sha256;
 import dev.firedrill.model.Version;
 import dev.firedrill.ports.NodeShell;
 import dev.firedrill.release.ComponentSettings;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +31,12 @@ import java.util.stream.Stream;
  * upgraded with it. Pods continue to run.
  */
 record K3sUpgrade(Flavor flavor) implements Upgrade {
+
+  private static final String SKIP = ".skip";
+
+  /** Not those of k3s, which each server writes for its own version. */
+  private static final String OWN_MANIFEST =
+      "(?!(ccm|coredns|local-storage|rolebindings|runtimes|traefik|metrics-server/.*|rke2-.*(?<!-config))\\.yaml$).*\\.(ya?ml|json)";
 
   @Override
   public Component installer() {
@@ -81,6 +95,48 @@ record K3sUpgrade(Flavor flavor) implements Upgrade {
   @Override
   public List<UpgradeConflict> restartConflicts(NodeShell node, NodeRole role) {
     return new K3sNextStart(node, flavor.options(node)).conflicts(role);
+  }
+
+  /** Each server applies its own copies when it starts ("Managing Packaged Components"). */
+  @Override
+  public List<UpgradeConflict> differentManifests(List<NodeShell> servers) {
+    if (servers.size() == 1) {
+      return List.of();
+    }
+    // The servers by the hash of their copy, by the name of the file.
+    Map<String, Map<String, List<NodeName>>> copies = new TreeMap<>();
+    for (NodeShell server : servers) {
+      String folder = flavor.files(server).server() + "/manifests";
+      for (String file : RequiredCommand.below(server, folder).toList()) {
+        String name = file.substring(folder.length() + 1);
+        if (name.endsWith(SKIP) || name.matches(OWN_MANIFEST)) {
+          copies
+              .computeIfAbsent(name, any -> new LinkedHashMap<>())
+              .computeIfAbsent(
+                  name.endsWith(SKIP) ? "" : Sha256.hex(server.read(file)),
+                  any -> new ArrayList<>())
+              .add(server.node());
+        }
+      }
+    }
+    return copies.entrySet().stream()
+        .filter(
+            each ->
+                each.getKey().endsWith(SKIP)
+                    ? each.getValue().get("").size() < servers.size()
+                    : each.getValue().size() > 1)
+        .map(each -> different(each.getKey(), each.getValue().values()))
+        .toList();
+  }
+
+  private static UpgradeConflict different(String name, Collection<List<NodeName>> groups) {
+    return new UpgradeConflict(
+        "server/manifests/" + name,
+        "the same file on all servers, because each applies its manifests when it restarts",
+        groups.stream()
+            .map(Object::toString)
+            .collect(Collectors.joining(", another on ", "one copy on ", "")),
+        Optional.of("copy the right file to all servers first"));
   }
 
   @Override

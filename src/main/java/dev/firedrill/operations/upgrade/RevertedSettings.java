@@ -51,6 +51,10 @@ public enum RevertedSettings implements Operation {
     nodes.forEach(
         (flag, on) ->
             flag(checks, flag, "the manifests on " + String.join(", ", on), on.size() < all));
+    upgrade
+        .differentManifests(
+            context.cluster().topology().controlPlanes().stream().map(context::shell).toList())
+        .forEach(each -> reverted(checks, "copies", each.object(), each));
     upgrade.revertedObjects(client).forEach(each -> reverted(checks, "roles", each.object(), each));
     upgrade
         .returningAddOns(client)

@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.firedrill.distribution.UpgradeConflict;
 import dev.firedrill.model.Datastore;
 import dev.firedrill.model.NodeRole;
+import dev.firedrill.ports.NodeShell;
 import dev.firedrill.release.ComponentSettings;
 import dev.firedrill.testing.ScriptedShell;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class K3sOptionsTest {
@@ -210,6 +212,37 @@ class K3sOptionsTest {
         .singleElement()
         .asString()
         .contains("bootstrap data", "cannot be read");
+  }
+
+  @Test
+  void a_relative_path_starts_at_the_folder_of_the_server() {
+    file(
+        Flavor.K3S.config(),
+        "kube-apiserver-arg: [audit-policy-file=audit.yaml, 'tls-sni-cert-key=a.crt,/a.key:a.org,b.org', runtime-config=api/all=true]");
+    file("/data/k3s/server/audit.yaml", "kind: Policy");
+    assertThat(new K3sUpgrade(Flavor.K3S).missingFiles(shell, NodeRole.CONTROL_PLANE))
+        .containsExactly("/a.key", "/data/k3s/server/a.crt");
+    assertThat(new K3sBackup(Flavor.K3S).configuration(shell, NodeRole.CONTROL_PLANE))
+        .containsKey("/data/k3s/server/audit.yaml");
+  }
+
+  private static NodeShell server(String content, String... names) {
+    ScriptedShell server = new ScriptedShell();
+    List<String> files =
+        Stream.of(names).map(name -> "/var/lib/rancher/k3s/server/manifests/" + name).toList();
+    files.forEach(file -> server.having(file, content.getBytes(UTF_8)));
+    return server.answering("find", String.join("\n", files));
+  }
+
+  @Test
+  void own_manifests_that_differ_between_servers_are_found() {
+    K3sUpgrade upgrade = new K3sUpgrade(Flavor.K3S);
+    NodeShell first = server("new", "coredns.yaml", "app.yaml", "only.yaml", "traefik.yaml.skip");
+    assertThat(
+            upgrade.differentManifests(List.of(first, server("old", "coredns.yaml", "app.yaml"))))
+        .extracting(UpgradeConflict::object)
+        .containsExactly("server/manifests/app.yaml", "server/manifests/traefik.yaml.skip");
+    assertThat(upgrade.differentManifests(List.of(first, first))).isEmpty();
   }
 
   @Test
