@@ -3,6 +3,7 @@ package dev.firedrill.distribution.k3s;
 import dev.firedrill.commandline.CommandFailed;
 import dev.firedrill.commandline.Etcd;
 import dev.firedrill.commandline.RequiredCommand;
+import dev.firedrill.commandline.UnexpectedContent;
 import dev.firedrill.distribution.Backup;
 import dev.firedrill.distribution.ReferencedFiles;
 import dev.firedrill.distribution.Snapshot;
@@ -32,6 +33,10 @@ class K3sBackup implements Backup {
   private static final String NAME = "snapshot";
   private static final String REFUSED = "Internal error occurred: etcd-snapshot error";
   private static final String SERVICE_KEY = "/service.key";
+
+  /** k3s uses this file without an option. */
+  private static final String CREDENTIAL_PROVIDERS =
+      "/var/lib/rancher/credentialprovider/config.yaml";
 
   private final Flavor flavor;
 
@@ -134,8 +139,23 @@ class K3sBackup implements Backup {
     paths.add(files.encryption());
     options.inputs(role).forEach(paths::add);
     options.named().forEach(paths::add);
+    paths.add(CREDENTIAL_PROVIDERS);
+    options
+        .pathsIn("config-dir")
+        .flatMap(folder -> RequiredCommand.below(controlPlane, folder))
+        .forEach(paths::add);
     SortedMap<String, byte[]> found =
         new TreeMap<>(ReferencedFiles.read(paths.stream(), ReferencedFiles.on(controlPlane)));
+    for (String keys : options.pathsIn("encryption-provider-config").toList()) {
+      if (!found.containsKey(keys)) {
+        throw UnexpectedContent.on(
+            controlPlane.node(),
+            keys,
+            "the encryption configuration, without which the Secrets in a backup cannot be read",
+            "no such file",
+            "restore the file, then back up again");
+      }
+    }
     // k3s also applies the manifests in subfolders, and follows links.
     Stream.concat(
             Stream.of(

@@ -214,6 +214,13 @@ final class K3sOptions {
         .sorted();
   }
 
+  /** The absolute paths in a flag of the components of a server. */
+  Stream<String> pathsIn(String flag) {
+    return settings().stream()
+        .flatMap(each -> Stream.ofNullable(each.values().get(flag)))
+        .flatMap(value -> absolute(Map.entry(flag, value), files().server()));
+  }
+
   /**
    * The files in the value of a flag. An SNI certificate has host names after a colon.
    *

@@ -226,6 +226,20 @@ class K3sOptionsTest {
         .containsKey("/data/k3s/server/audit.yaml");
   }
 
+  @Test
+  void a_backup_has_the_drop_ins_of_the_kubelet_and_needs_the_encryption_configuration() {
+    file(UNIT, "ExecStart=/opt/bin/k3s server --kubelet-arg=config-dir=/k/kubelet.d");
+    file(Flavor.K3S.config(), "kube-apiserver-arg: [encryption-provider-config=/k/keys.yaml]");
+    file("/k/kubelet.d/pods.conf", "maxPods: 200");
+    shell.answering("find -L /k/kubelet.d", "/k/kubelet.d/pods.conf\n");
+    K3sBackup backup = new K3sBackup(Flavor.K3S);
+    assertThatThrownBy(() -> backup.configuration(shell, NodeRole.CONTROL_PLANE))
+        .hasMessageContaining("/k/keys.yaml");
+    file("/k/keys.yaml", "kind: EncryptionConfiguration");
+    assertThat(backup.configuration(shell, NodeRole.CONTROL_PLANE))
+        .containsKeys("/k/keys.yaml", "/k/kubelet.d/pods.conf");
+  }
+
   private static NodeShell server(String content, String... names) {
     ScriptedShell server = new ScriptedShell();
     List<String> files =
