@@ -33,8 +33,7 @@ public record SystemdUnit(
     List<String> lines = files.stream().flatMap(file -> lines(node.read(file))).toList();
     List<String> assignments = new ArrayList<>();
     values(lines, "Environment").forEach(line -> assignments.addAll(words(line)));
-    for (String named : values(lines, "EnvironmentFile")) {
-      String file = named.replaceFirst("^-", "").replace("%N", unit);
+    for (String file : environmentFiles(node, unit, lines)) {
       RequiredCommand.readIfPresent(node, file)
           .ifPresent(
               content -> {
@@ -53,6 +52,25 @@ public record SystemdUnit(
             .replaceAll(
                 name -> Matcher.quoteReplacement(environment.getOrDefault(name.group(1), "")));
     return new SystemdUnit(words(start), Map.copyOf(environment), List.copyOf(files));
+  }
+
+  /** The name of a file can have the wildcards {@code *} and {@code ?}; its folder cannot. */
+  private static List<String> environmentFiles(NodeShell node, String unit, List<String> lines) {
+    List<String> files = new ArrayList<>();
+    for (String named : values(lines, "EnvironmentFile")) {
+      String file = named.replaceFirst("^-", "").replace("%N", unit);
+      if (file.matches(".+/[^/]*[*?][^/]*")) {
+        int slash = file.lastIndexOf('/');
+        String names =
+            Pattern.quote(file.substring(slash + 1))
+                .replace("*", "\\E.*\\Q")
+                .replace("?", "\\E.\\Q");
+        RequiredCommand.list(node, file.substring(0, slash), names).forEach(files::add);
+      } else {
+        files.add(file);
+      }
+    }
+    return files;
   }
 
   private static Stream<String> lines(byte[] file) {

@@ -72,6 +72,19 @@ public final class ReferencedFiles {
     return required.stream();
   }
 
+  /**
+   * The absolute paths in the value of a flag. An SNI certificate has host names after a colon.
+   *
+   * @param folder the working directory of the component
+   */
+  public static Stream<String> inFlag(Map.Entry<String, String> flag, String folder) {
+    return flag.getKey().matches("runtime-config|.*profile")
+        ? Stream.empty()
+        : Stream.of(flag.getValue().replaceFirst(":.*", "").split(","))
+            .filter(path -> !path.matches("|true|false"))
+            .map(path -> Path.of(folder).resolve(path).normalize().toString());
+  }
+
   /** The content of a path on the node; empty if it is no regular file. */
   public static Function<String, Optional<byte[]>> on(NodeShell node) {
     return path ->

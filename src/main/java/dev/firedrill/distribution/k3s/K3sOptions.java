@@ -11,7 +11,6 @@ import dev.firedrill.ports.NodeShell;
 import dev.firedrill.release.ComponentSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +23,7 @@ import java.util.stream.Stream;
 /**
  * The options with which k3s starts on a machine, as in "Configuration Options" of the k3s
  * documentation. The command line of the service overrides the configuration files, and these
- * override the environment.
+ * override the environment. The flags of components from the files and the command line add up.
  */
 final class K3sOptions {
 
@@ -65,7 +64,13 @@ final class K3sOptions {
   private final List<String> sources;
   private final Map<String, Option> options = new TreeMap<>();
 
-  private record Option(List<String> values, String source) {}
+  private record Option(List<String> values, String source) {
+    Option with(Option later) {
+      return new Option(
+          Stream.concat(values.stream(), later.values.stream()).toList(),
+          source + ", " + later.source);
+    }
+  }
 
   /**
    * Reads the options.
@@ -84,11 +89,17 @@ final class K3sOptions {
                 .ifPresent(value -> options.put(name, new Option(List.of(value), source))));
     Map<String, Option> arguments = arguments(unit.command(), source);
     // The command line can name the configuration file.
-    options.putAll(arguments);
+    Optional.ofNullable(arguments.get(CONFIG)).ifPresent(file -> options.put(CONFIG, file));
     String config = value(CONFIG).orElse(flavor.config());
     read(config);
     RequiredCommand.list(node, config + ".d", ".*\\.ya?ml").forEach(this::read);
-    options.putAll(arguments);
+    arguments.forEach(
+        (name, option) ->
+            options.merge(
+                name,
+                option,
+                (earlier, later) ->
+                    name.endsWith(K3sConfiguration.FLAGS) ? earlier.with(later) : later));
   }
 
   private static Map<String, Option> arguments(List<String> words, String source) {
@@ -206,7 +217,7 @@ final class K3sOptions {
             .filter(each -> server || each.program().matches("kubelet|kube-proxy"))
             .flatMap(each -> each.values().entrySet().stream())
             .filter(flag -> ReferencedFiles.isInput(flag.getKey()))
-            .flatMap(flag -> absolute(flag, server ? files().server() : "/"));
+            .flatMap(flag -> ReferencedFiles.inFlag(flag, server ? files().server() : "/"));
     return Stream.of(own, ofComponents, registries().stream())
         .flatMap(each -> each)
         .flatMap(K3sOptions::paths)
@@ -218,20 +229,7 @@ final class K3sOptions {
   Stream<String> pathsIn(String flag) {
     return settings().stream()
         .flatMap(each -> Stream.ofNullable(each.values().get(flag)))
-        .flatMap(value -> absolute(Map.entry(flag, value), files().server()));
-  }
-
-  /**
-   * The files in the value of a flag. An SNI certificate has host names after a colon.
-   *
-   * @param folder the working directory of k3s
-   */
-  private static Stream<String> absolute(Map.Entry<String, String> flag, String folder) {
-    return flag.getKey().matches("runtime-config|.*profile")
-        ? Stream.empty()
-        : Stream.of(flag.getValue().replaceFirst(":.*", "").split(","))
-            .filter(path -> !path.matches("|true|false"))
-            .map(path -> Path.of(folder).resolve(path).normalize().toString());
+        .flatMap(value -> ReferencedFiles.inFlag(Map.entry(flag, value), files().server()));
   }
 
   private static Stream<String> paths(String value) {

@@ -240,6 +240,17 @@ class K3sOptionsTest {
         .containsKeys("/k/keys.yaml", "/k/kubelet.d/pods.conf");
   }
 
+  @Test
+  void flags_from_the_files_and_from_environment_files_with_a_wildcard_add_up() {
+    file(UNIT, "EnvironmentFile=-/env.d/*.env\nExecStart=/opt/bin/k3s server $EXTRA");
+    shell.answering("ls /env.d", "10.env\n10.env.old\n");
+    file("/env.d/10.env", "EXTRA=--kube-apiserver-arg=oidc-ca-file=/oidc.crt");
+    file("/env.d/10.env.old", "EXTRA=--kube-apiserver-arg=oidc-ca-file=/old.crt");
+    file(Flavor.K3S.config(), "kube-apiserver-arg: [encryption-provider-config=/keys.yaml]");
+    assertThat(new K3sUpgrade(Flavor.K3S).missingFiles(shell, NodeRole.CONTROL_PLANE))
+        .containsExactly("/keys.yaml", "/oidc.crt");
+  }
+
   private static NodeShell server(String content, String... names) {
     ScriptedShell server = new ScriptedShell();
     List<String> files =
